@@ -1,0 +1,58 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Collects the manager's findings about other nodes, and about deleted resources that still run.</summary>
+internal static class PeerFindings
+{
+    private const int MaxOrphans = 10;
+
+    private static readonly FindingKind LeavesHeldBack = new(
+        "leaves-held-back", "delays the shutdown of other nodes until {peer} is ready to leave too",
+        "wait until {peer} has stopped its resources");
+
+    private static readonly FindingKind PeerDetached = new(
+        "peer-detached", "knows that {peer} has detached, and nothing monitors its resources; {remedy}",
+        "start Ocf there") { Form = FindingForm.Shared };
+
+    private static readonly FindingKind PeerMayLackStorage = new(
+        "peer-may-lack-storage", "knows that {peer} runs resources, and may have been fenced from their storage",
+        "fix the fence device, so that {peer} can check its access") { Form = FindingForm.Shared };
+
+    private static readonly FindingKind PeerLocked = new(
+        "node-locked", "knows that {peer} is locked; {remedy}",
+        "to let it run resources again, run: ocf node unlock {peer}") { Form = FindingForm.Shared };
+
+    private static readonly FindingKind PeerDegraded = new(
+        "node-degraded", "finds {peer} degraded, so resources prefer other nodes",
+        "see 'ocf node liveness' for its links, disk and processor");
+
+    public static IEnumerable<Finding> Collect(
+        ManagerView view, Coordinator coordinator, OperatorState decisions, ClusterOverview overview)
+    {
+        var cluster = view.Configuration;
+        var orphans = overview.Reports.Orphans.All.OrderBy(orphan => !orphan.HasFailedToStop).Take(MaxOrphans);
+        return
+        [
+            .. About(LeavesHeldBack, coordinator.Grants.Awaited),
+            .. About(PeerDetached, coordinator.Detached),
+            .. About(PeerMayLackStorage, FindUnsureOfStorage(view, overview)),
+            .. About(PeerLocked, decisions.Locked & cluster.AllNodes),
+            .. About(PeerDegraded, coordinator.Degraded?.Nodes ?? NodeSet.Empty),
+            .. orphans.Select(orphan => orphan.FindingIn(cluster)),
+        ];
+
+        IEnumerable<Finding> About(FindingKind kind, NodeSet nodes) =>
+            nodes.Select(node => kind.About(cluster.NameOf(node)));
+    }
+
+    /// <summary>Returns the other members whose instances count as running only because no device answers.</summary>
+    private static NodeSet FindUnsureOfStorage(ManagerView view, ClusterOverview overview)
+    {
+        var cluster = view.Configuration;
+        if (!cluster.Fencing.Any(device => device.LeavesPower)) return NodeSet.Empty;
+        var peers = (overview.Reports.Reported & view.Members) - view.Self;
+        return peers.Where(
+            node => cluster.Resources.Any(resource => overview.Reports.Table[node, resource.Index].MayBeFenced));
+    }
+}

@@ -1,0 +1,357 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The state machine of the cluster resource manager (paper 4.4.5). It runs on every node, but acts only on the
+/// coordinator of a quorate view. It gathers the members' reports, plans from the reported state, and sends the next
+/// actions, one step of each group at a time. It never assumes that an earlier plan has succeeded. This class routes
+/// events to the parts that do the work.
+/// </summary>
+/// <remarks>
+/// No action sent in one view is remembered in the next: each view begins with full reports, in which actions still
+/// under way show as Starting or Stopping. A coordinator may therefore die between any two steps.
+/// <para>
+/// This folder holds the manager. <c>ManagerComponent</c> passes its inputs to the classes of the subfolders.
+/// <c>Coordinator</c> runs the control loop, <c>MemberReports</c> collects what runs, and <c>OrderedActions</c> tracks
+/// the requested actions. <c>OperatorCommands</c> serves operators, <c>Departure</c> handles a clean shutdown, and
+/// <c>Forecast</c> predicts what the cluster would do.
+/// </para>
+/// </remarks>
+internal sealed class ManagerComponent : IComponent
+{
+    private readonly ManagerView _view;
+    private readonly OperatorDecisions _decisions;
+    private readonly OperatorCommands _commands;
+    private readonly Coordinator _coordinator;
+    private readonly ClockComparison _clocks;
+    private readonly ClusterOverview _overview;
+    private readonly RemovalForecast _removals;
+    private readonly ReportIntake _reports;
+    private readonly QuorumLoss _quorumLoss;
+    private readonly LeaveCommands _leaveCommands;
+    private readonly Readiness _readiness;
+    private readonly SurvivalSurvey _survey;
+    private readonly SurvivalCalls _survival;
+    private readonly OwnDisk _disk = new();
+
+    public ManagerComponent(ClusterConfiguration configuration, NodeId self)
+    {
+        _view = new ManagerView(configuration, self);
+        _decisions = new OperatorDecisions(_view);
+        _commands = new OperatorCommands(_view, _decisions);
+        _coordinator = new Coordinator(_view, _decisions);
+        _clocks = new ClockComparison(_view);
+        _overview = new ClusterOverview(_view, _coordinator);
+        _removals = new RemovalForecast(_overview, _decisions);
+        _reports = new ReportIntake(_view, _decisions, _coordinator, _overview);
+        _quorumLoss = new QuorumLoss(_view);
+        _leaveCommands = new LeaveCommands(_view, _coordinator);
+        _readiness = new Readiness(_view);
+        _survey = new SurvivalSurvey(_view, _coordinator, _decisions, _readiness);
+        _survival = new SurvivalCalls(_view);
+    }
+
+    public ManagerView View => _view;
+
+    public OperatorDecisions Decisions => _decisions;
+
+    public OperatorCommands Commands => _commands;
+
+    public Coordinator Coordinator => _coordinator;
+
+    public ClusterOverview Overview => _overview;
+
+    public Readiness Readiness => _readiness;
+
+    /// <summary>Whether this node was asked to leave.</summary>
+    public bool IsLeaving => _coordinator.Departure.IsLeaving;
+
+    public bool HasLeft => _coordinator.Departure.HasLeft;
+
+    /// <summary>The nodes in maintenance: all of them while the cluster is in maintenance mode.</summary>
+    public NodeSet Maintenance =>
+        _view.Configuration.Properties.MaintenanceMode ? _view.Configuration.AllNodes : _decisions.State.Maintenance;
+
+    /// <summary>The members, this node included, whose data directory is low on space or full.</summary>
+    public NodeSet ShortOfSpace
+    {
+        get
+        {
+            var peers = ((_coordinator.Disks.Low | _coordinator.Disks.Full) & _view.Members) - _view.Self;
+            return _disk.Level == DiskLevel.Roomy ? peers : peers + _view.Self;
+        }
+    }
+
+    /// <summary>The problems that the manager knows: first those of this node, then those of its peers.</summary>
+    public IEnumerable<Finding> Findings =>
+    [
+        .. _disk.Shortage is { } shortage ? [shortage] : Array.Empty<Finding>(),
+        .. _coordinator.Disks.FindingsOn(_view.Self, _view.Members),
+        .. _coordinator.Departure.Findings,
+        .. _quorumLoss.Findings,
+        .. _clocks.Findings,
+        .. PeerFindings.Collect(_view, _coordinator, _decisions.State, _overview),
+    ];
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                OnStarted(input, started, effects);
+                break;
+            case SelfFenceDue lost:
+                if (!IsLeaving && !Maintenance.Contains(_view.Self)) _quorumLoss.OnDue(lost, effects);
+                break;
+            case ShutdownLockExpired expired:
+                if (_coordinator.Locks.OnExpired(expired)) _coordinator.InvalidatePlan();
+                break;
+            case ConditionLasted lasted:
+                if (_coordinator.Degraded?.OnLasted(lasted) == true) _coordinator.InvalidatePlan();
+                break;
+            case MemberStays or RollCallOver:
+                if (_coordinator.Grants.Locked.Step(input)) _coordinator.InvalidatePlan();
+                break;
+            case ElectorateEstablished or WitnessReached:
+                if (_view.TryUpdateQuorum(input.Event)) _coordinator.InvalidatePlan();
+                break;
+            case TicketLeasesChanged leases:
+                if (_coordinator.ApplyLeases(leases)) _coordinator.InvalidatePlan();
+                break;
+            case TicketSurveyDue:
+                _coordinator.Tickets.OnDue(effects);
+                break;
+            case SiteClosed closed:
+                _coordinator.Tickets.OnClosed(closed, effects);
+                break;
+            case DateDue due:
+                if (_coordinator.Dates.OnDue(due, effects)) _coordinator.InvalidatePlan();
+                break;
+            case QuorumDecided decided:
+                OnQuorumDecided(input, decided, effects);
+                break;
+            case FencingChanged changed:
+                OnFencingChanged(input.Now, changed, effects);
+                break;
+            case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
+            case NodesDismissed:
+                OnAbsenceEvent(input, effects);
+                break;
+            case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
+            case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants or ProbesBegun:
+                _reports.Step(input, effects);
+                break;
+            case OperatorCommand or OrderGiven or AwaitSettled or StopCluster or RemovalLeaveWanted:
+            case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
+                _commands.Step(input, effects);
+                break;
+            case OperatorRequest request:
+                OnOperatorRequest(input.From, request, effects);
+                break;
+            case LockedOut locked:
+                _leaveCommands.OnLockedOut(input.From, locked, effects);
+                break;
+            case DepartureKnown or DetachDue or DeparturesOverdue:
+                _coordinator.Grants.OnTimer(input.Event, effects);
+                break;
+            case HandoverDone or HandoverOverdue:
+                _coordinator.Grants.OnHandover(input.Event, effects);
+                break;
+            case ReturnAnnounced or ReturnOverdue:
+                _coordinator.Grants.Returning.Handle(input.From, input.Event);
+                _coordinator.InvalidatePlan();
+                break;
+            case QuorumEnding ending:
+                _leaveCommands.OnQuorumEnding(input.From, ending, effects);
+                break;
+            case LeaveRequired:
+                _leaveCommands.LeaveUnasked(effects);
+                break;
+            case LeaveAloneRequired required:
+                _leaveCommands.LeaveAlone(required.Restarts, effects);
+                break;
+            case LaggingNodesChanged lagging:
+                _coordinator.Lagging = lagging.Nodes;
+                _coordinator.InvalidatePlan();
+                break;
+            case RollCall call:
+                _leaveCommands.OnRollCall(input.From, call, effects);
+                break;
+            case LeaveDecided decided:
+                _leaveCommands.OnDecided(decided, effects);
+                break;
+            case LifetimeDue due:
+                if (_decisions.TryExpire(input.Now, due, _coordinator.Reports.AreComplete, effects))
+                    _coordinator.OnDecided(effects);
+                break;
+            case MoveOutcomeWanted wanted:
+                _coordinator.Moves.OnWanted(input.From, wanted);
+                break;
+            case ClockComparisonWanted or ClockRoundDue or ClockReadDue or ClockWanted or ClockReport:
+                _clocks.Step(input, effects);
+                break;
+            case DecisionsLogged logged:
+                _coordinator.OnLogged(logged, effects);
+                break;
+            case OperatorStateChosen chosen:
+                _decisions.OnChosen(input.From, chosen, effects);
+                break;
+            case OperatorStateKept kept:
+                if (_decisions.OnKept(input.From, kept)) _coordinator.Requests.ConfirmKept(effects);
+                break;
+            case ClusterSettledWanted wanted:
+                _coordinator.OnSettledWanted(input.From, wanted, effects);
+                break;
+            case HistoryWanted:
+                _coordinator.History ??= new ResourceHistory();
+                break;
+            case HistoryDue due:
+                _coordinator.History?.OnDue(due, effects);
+                break;
+            case NodesDraining draining:
+                _coordinator.Draining = draining.Nodes;
+                _coordinator.InvalidatePlan();
+                break;
+            case RemovalConsidered considered:
+                _removals.OnConsidered(considered, effects);
+                break;
+            case ClusterPictureWanted:
+                _overview.OnWanted(effects);
+                break;
+            case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
+                _survival.Step(input, effects);
+                break;
+            case SurvivalWanted wanted:
+                _survey.OnWanted(input.Now, input.From, wanted, effects);
+                break;
+            case SurveyDue:
+                _survey.OnDue(effects);
+                break;
+            case Reconfigured changed:
+                OnReconfigured(input.Now, changed, effects);
+                break;
+            case AttributesChanged changed:
+                _coordinator.OnAttributesChanged(changed, effects);
+                break;
+            case DiskMeasured measured:
+                _disk.OnMeasured(measured, effects);
+                break;
+            case FullDiskKnown known:
+                _disk.OnKnown(known);
+                break;
+            case DisksSettled due:
+                if (_coordinator.Disks.OnSettled(due)) _coordinator.InvalidatePlan();
+                break;
+            case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged or StartsHeld:
+                _coordinator.OnStateChanged(input.Event);
+                break;
+            default:
+                _coordinator.Departure.Handle(input);
+                _readiness.Step(input, effects);
+                break;
+        }
+    }
+
+    /// <summary>Does the work that any input may have made due, such as planning. Runs once after each step.</summary>
+    public void AfterStep(Instant now, Effects effects)
+    {
+        _coordinator.PlanIfOutdated(effects);
+        if (_disk.IsSpent && !HasLeft && OwnDisk.CanBeSpared(_view, _coordinator.Disks.Full, _decisions.State.Emptied))
+            _leaveCommands.LeaveForSpace(effects);
+        _leaveCommands.AnnounceReturn(effects);
+        if (IsLeaving) TryFinishLeaving(effects);
+        _coordinator.Moves.Advance(effects);
+        _removals.Advance(effects);
+        _commands.Calls.Advance(now, effects);
+        Invariant.That(_view.IsCoordinator || _coordinator.FencingWanted.IsEmpty);
+    }
+
+    private void TryFinishLeaving(Effects effects)
+    {
+        var awaitsOthers = _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode;
+        var hasLeft = _coordinator.Departure.TryFinish(awaitsOthers, effects);
+        if (hasLeft) _commands.OnLeft(effects);
+    }
+
+    private void OnStarted(in Input input, Started started, Effects effects)
+    {
+        _decisions.Restore(started.Records, effects);
+        _readiness.Step(input, effects);
+        _coordinator.Remembered.OnStarted(started);
+        _coordinator.Dates.OnClockRead(started.Date, effects);
+    }
+
+    private void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
+    {
+        _view.Standings.OnReport(changed.Standings);
+        _coordinator.OnFencingChanged(now, changed, effects);
+        _commands.OnFencingChanged(changed, effects);
+    }
+
+    /// <summary>Handles an event that bears on how long the coordinator waits for nodes outside the view.</summary>
+    private void OnAbsenceEvent(in Input input, Effects effects)
+    {
+        if (input.Event is ConnectivityChanged seen) _coordinator.Degraded?.OnHeard(seen.Connectivity, effects);
+        if (_coordinator.Missing.Step(input, effects)) _coordinator.InvalidatePlan();
+        if (_coordinator.Missing.UpdateMissed()) _coordinator.InvalidatePlan();
+    }
+
+    /// <summary>Handles a command that a member has forwarded. One with an unknown subject is dropped.</summary>
+    private void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
+    {
+        if (!_commands.IsKnown(request.Action, request.Node, request.Subject)) return;
+        if (request.Action == OperatorAction.Leave) _leaveCommands.OnRequest(from, request, effects);
+        else _coordinator.OnOperatorRequest(from, request, effects);
+    }
+
+    private void OnQuorumDecided(in Input input, QuorumDecided decided, Effects effects)
+    {
+        ApplyQuorum(input.Now, decided.WithRemotes(), effects);
+        _readiness.Step(input, effects);
+        _survival.Step(input, effects);
+    }
+
+    private void ApplyQuorum(Instant now, QuorumDecided decided, Effects effects)
+    {
+        var wasQuorate = _view.IsQuorate;
+        if (_view.Apply(decided))
+        {
+            _decisions.Begin(effects);
+            _clocks.OnView(effects);
+            _coordinator.Begin(decided.View, effects);
+            _overview.Forget();
+        }
+
+        _coordinator.State.OnQuorumDecided(decided, effects);
+        if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
+        if (_view.IsQuorate && !wasQuorate) _coordinator.Missing.AwaitRemoteNodes(now, effects);
+        _coordinator.Departure.OnQuorumDecided(effects);
+        _quorumLoss.OnQuorumDecided(effects);
+        _coordinator.Missing.UpdateMissed();
+        _commands.Forward(effects);
+        _coordinator.InvalidatePlan();
+    }
+
+    /// <summary>
+    /// Applies a new configuration. Pending commands, decisions and a departure continue. Planning waits until all
+    /// members have the change.
+    /// </summary>
+    private void OnReconfigured(Instant now, Reconfigured changed, Effects effects)
+    {
+        var previous = _view.Configuration;
+        _view.Apply(changed.Next);
+        _decisions.OnReconfigured(effects);
+        _coordinator.OnReconfigured(previous, changed, effects);
+        _overview.OnReconfigured(effects);
+        _commands.OnReconfigured(effects);
+        _readiness.OnReconfigured();
+        // Properties such as no-quorum-policy may change what the same view is allowed to do.
+        if (_view is { IsOutdated: false, Decided: { } decided }) ApplyQuorum(now, decided, effects);
+        Invariant.That(!_overview.IsWhole);
+    }
+}

@@ -1,0 +1,196 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Hosts the two components that share the manager's message family: <see cref="ManagerComponent"/>, which decides what
+/// runs where, and <see cref="StatusComponent"/>, which tells clients about it. This class declares their kind, routes
+/// each input to one of them, and offers the manager's state through <see cref="IManager"/>.
+/// </summary>
+/// <remarks>
+/// The status has no kind of its own, because a message's family selects its receiver, and the status requests were
+/// released in this family. The status reads the manager; the manager knows nothing of the status.
+/// <para>
+/// This folder holds all that concerns resources. <c>Manager</c> and <c>Planning</c> decide, <c>Instantiation</c> runs
+/// the agents, and <c>Fencing</c> isolates lost nodes.
+/// </para>
+/// </remarks>
+public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IInspected
+{
+    public static ComponentKind Kind { get; } = new("manager", "coordinator", Family: 7)
+    {
+        Interface = typeof(IManager),
+        RunsOnRemoteNodes = true,
+        Create = node => new ResourceManager(node.Configuration, node.Self),
+        Messages =
+        [
+            PreviewCommand.Wire, PreviewLoss.Wire, PreviewAttribute.Wire, Previewed.Wire, GetCib.Wire, CibPart.Wire,
+            AwaitSettled.Wire, OrphanReport.Wire, GetConfiguredCib.Wire, WitnessClaimants.Wire,
+            MoveOutcomeWanted.Wire, MoveOutcome.Wire, ClockWanted.Wire, ClockReport.Wire,
+            NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
+            OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
+            OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
+            StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
+            ReturnAnnounced.Wire,
+            QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
+            SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
+            GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
+            ProbesBegun.Wire, FindingsReport.Wire, PreviewStop.Wire, OrderDatabase.Wire,
+        ],
+        Records = [OperatorRecord.Wire, SeenRecord.Wire],
+        Hears =
+        [
+            typeof(VoteOutlookChanged), typeof(NodesDismissed), typeof(RemovalConsidered), typeof(RemovalLeaveWanted),
+            typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
+            typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
+            typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
+            typeof(ClockComparisonWanted),
+            typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
+            typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
+            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(SelfFencingChanged), typeof(NodesDraining),
+            typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
+            typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(HandoverDone), typeof(SiteClosed),
+            typeof(StartsHeld),
+        ],
+        Raises =
+        [
+            typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
+            typeof(LeavingWithQuorum), typeof(DiskJudged), typeof(TicketUsesChanged), typeof(SiteClosing),
+            typeof(HandoverWanted), typeof(RemovalLeaveEnded), typeof(RemovalForeseen),
+            typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
+        ],
+        Tells =
+        [
+            typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed),
+        ],
+        Commands =
+        [
+            typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted), typeof(DiskMeasured),
+            typeof(ClockComparisonWanted),
+        ],
+    };
+
+    private readonly ManagerComponent _manager;
+    private readonly StatusComponent _status;
+
+    public ResourceManager(ClusterConfiguration configuration, NodeId self)
+    {
+        _manager = new ManagerComponent(configuration, self);
+        _status = new StatusComponent(_manager.View, _manager.Overview, _manager.Commands.Calls);
+    }
+
+    public bool IsCoordinator => _manager.View.IsCoordinator;
+
+    /// <summary>This node was asked to leave.</summary>
+    public bool IsLeaving => _manager.IsLeaving;
+
+    bool IPlanningManager.HasLeft => _manager.HasLeft;
+
+    IEnumerable<StatusValue> IReported.Status => _manager.ShortOfSpace is { IsEmpty: false } nodes
+        ? [new(ShortDisks.StatusName, nodes.Count)]
+        : [];
+
+    public IEnumerable<string> Warnings => this.Texts();
+
+    IEnumerable<Finding> IInspected.Findings => _manager.Findings;
+
+    public NodeSet Standby => Decisions.Emptied;
+
+    public NodeSet Maintenance => _manager.Maintenance;
+
+    /// <summary>Commands of this node's clients that no coordinator has confirmed yet.</summary>
+    public int WaitingCommands => _manager.Commands.Count;
+
+    /// <summary>The number of actions that were sent and have not yet ended.</summary>
+    public int PendingActions => Coordinator.Actions.Count;
+
+    public bool IsStable => Coordinator.IsStable;
+
+    public bool IsDisabled(int group) => !_manager.Decisions.IsWanted[group];
+
+    public bool IsChanging(int group) => Coordinator.Plan.Obstacles[group].Kind == ObstacleKind.WaitsForAction;
+
+    public bool IsManaged(int group) => _manager.Decisions.IsManaged[group];
+
+    public OperatorState Decisions => _manager.Decisions.State;
+
+    Countdowns IPlanningManager.Countdowns => _manager.Decisions.Countdowns;
+
+    ManagerView IPlanningManager.View => _manager.View;
+
+    public bool KnowsAll => Overview.IsWhole;
+
+    ClusterOverview IPlanningManager.Overview => Overview;
+
+    NodeSet IPlanningManager.GivenUp => _manager.Readiness.GivenUp;
+
+    public Scheduling.SchedulerInput? Description => Overview.Now is { } now ? ClusterDescription.Of(now) : null;
+
+    private Coordinator Coordinator => _manager.Coordinator;
+
+    private ClusterOverview Overview => _manager.Overview;
+
+    private ClusterConfiguration Configuration => _manager.View.Configuration;
+
+    public ResourceStatus StatusOf(NodeId node, int resource) => Overview.Reports.Table[node, resource];
+
+    /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
+    public string WhyNotRunning(int group) => Overview.WhyNotRunning(Configuration.Groups[group]);
+
+    public string WhyNotAsWanted(int group) => Overview.WhyNotAsWanted(Configuration.Groups[group]);
+
+    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => Overview.WeighPlaces(Configuration.Groups[group]);
+
+    public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
+        Foresee(command, node, command.Subject switch
+        {
+            OperatorSubject.Node => "",
+            OperatorSubject.Resource => Configuration.Resources[subject].Id,
+            _ => Configuration.Groups[subject].Id,
+        });
+
+    internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
+        Overview.Now is { } now ? DryRun.OfCommand(now, Decisions, command.Action, node, [subject]).Actions : null;
+
+    public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state)
+    {
+        if (Overview.Now is not { } now) return null;
+        var run = DryRun.OfTicket(now, id, state);
+        return (run.Fenced, run.Actions);
+    }
+
+    public IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node) =>
+        Overview.Now is { } now ? DryRun.OfFencing(now, node).Actions : null;
+
+    public ForeseenChange? Foresee(
+        ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
+        Overview.Now is { } now
+            ? new ConfigurationForesight(now, Decisions, next, said, date).Foresee(toStop)
+            : null;
+
+    public void Describe(StateText state)
+    {
+        state.Add("coordinates", IsCoordinator);
+        state.Add("fencing wanted", Coordinator.FencingWanted);
+        state.Add("standby", Standby);
+        if (!IsCoordinator) return;
+        foreach (var group in Configuration.Groups)
+        {
+            state.Add($"{group.Id} is meant for", Coordinator.Plan.Targets[group.Index]);
+            var why = WhyNotRunning(group.Index);
+            if (why != "") state.Add($"{group.Id} does not run", why);
+        }
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        if (StatusComponent.Receives(input.Event)) _status.Step(input, effects);
+        else _manager.Step(input, effects);
+        _manager.AfterStep(input.Now, effects);
+        _status.AfterStep(input.Now, effects);
+    }
+}
