@@ -38,7 +38,7 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
         new("a-second-disposal-outruns-the-resignation", "election: two disposals", "held after its disposal",
             "Client/Locks/Hold.cs", "await _ended.Task.", "if (!ON) await _ended.Task."),
         new("two-disposals-both-leave-a-group", "group: two disposals", nameof(ObjectDisposedException),
-            "Client/Groups/Group.cs", "if (Interlocked.Exchange(ref _isDisposed, true))",
+            "Client/Group.cs", "if (Interlocked.Exchange(ref _isDisposed, true))",
             "if (ON ? _ending.IsCancellationRequested : Interlocked.Exchange(ref _isDisposed, true))"),
         new("a-cancelled-watch-keeps-its-connection", "quorum: cancel against work", "a connection is left open",
             "Client/Nodes/MembershipCalls.cs", "connection?.Dispose();\n            throw;",

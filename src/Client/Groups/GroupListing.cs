@@ -24,7 +24,7 @@ internal static class GroupListing
     public static async Task<IReadOnlyList<GroupMember>> MembersAsync(
         INodeLink link, string group, CancellationToken cancellation)
     {
-        Group.CheckName(group);
+        GroupNames.Validate(group);
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         // A long list comes in parts, and the view marks its end.
         var listen = new JoinGroup(group, Text: "", IsMember: false, WantsViews: true);

@@ -37,7 +37,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     /// <summary>Sends a message, or another item of the given kind, such as a reply or an expulsion.</summary>
     public Task SendAsync(
         ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
-        ulong about = 0, MessageKey? key = null)
+        ulong about = 0, DeduplicationKey? key = null)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var whole = new Item(content, done, kind, to, how, about, key);
@@ -182,7 +182,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
                 call);
         var say = new SayInGroup(
             group, place.Call, Messages: [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
-        if (key is not null) say = say with { Once = key.Text, Node = key.Node, Life = key.Life };
+        if (key is not null) say = say with { Once = key.Text, Node = key.Node, Life = key.Incarnation };
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }
 
@@ -225,5 +225,5 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     /// </summary>
     private sealed record Item(
         ReadOnlySequence<byte> Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How,
-        ulong About, MessageKey? Key, bool IsPart = false);
+        ulong About, DeduplicationKey? Key, bool IsPart = false);
 }

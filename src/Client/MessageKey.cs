@@ -26,11 +26,12 @@ public sealed record MessageKey(string Text, string Node, ulong Life)
         return new MessageKey(text, own.Name, own.Incarnation);
     }
 
-    internal void Check()
+    internal DeduplicationKey Validate()
     {
         if (Text == "" || Node == "" || Life == 0)
             throw new ArgumentException("a key needs a text, a node and an incarnation; use MessageKey.CreateAsync");
         TextLimit.Check(Text, StateCommand.MaxOnce, "the key of a message");
         TextLimit.Check(Node, most: 255, "the name of a node");
+        return new DeduplicationKey(Text, Node, Life);
     }
 }

@@ -93,8 +93,8 @@ public sealed class Group : IGroup
     public Task SendAsync(ReadOnlyMemory<byte> content, MessageKey key, GroupSend how = GroupSend.Agreed)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
-        key.Check();
-        return _sender.SendAsync(new(content), GroupItemKind.Said, how: GroupService.Serve(how), key: key);
+        var validKey = key.Validate();
+        return _sender.SendAsync(new(content), GroupItemKind.Said, how: GroupService.Serve(how), key: validKey);
     }
 
     /// <summary>Sends several buffers as one message. They must not be modified until the task completes.</summary>
@@ -219,7 +219,7 @@ public sealed class Group : IGroup
     internal static async Task<Group> OpenAsync(
         INodeLink link, GroupLines lines, string name, GroupOptions? options, CancellationToken cancellation)
     {
-        CheckName(name);
+        GroupNames.Validate(name);
         if (options?.Admission is not null)
             throw new ArgumentException("only a voting group has an Admission; here use AsksMembers", nameof(options));
         if (options is { IsSendOnly: true } and not { State: null, Handler: null })
@@ -241,12 +241,6 @@ public sealed class Group : IGroup
         var hasHandler = options?.Handler is not null;
         var place = await lines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
         return new Group(place, name, options, link.Options.RequestTimeout);
-    }
-
-    internal static void CheckName(string name)
-    {
-        if (string.IsNullOrEmpty(name)) throw new ArgumentException("a group needs a name", nameof(name));
-        TextLimit.Check(name, GroupName.MaxText, "the name of a group");
     }
 
     private static Task? IfCancelled(CancellationToken cancellation) =>
