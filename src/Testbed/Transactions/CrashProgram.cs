@@ -20,8 +20,8 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
 
     public static async Task<CrashProgram> OpenAsync(string folder, CancellationToken stop) => new(folder, [
         new PostgreSqlStore(
-            CrashSite.PostgreSql, new ShellSource(SqlShell.PostgreSql($"{folder}/{CrashSite.PostgreSql}"))),
-        new MariaDbStore(CrashSite.MariaDb, new ShellSource(SqlShell.MariaDb($"{folder}/{CrashSite.MariaDb}"))),
+            CrashSite.PostgreSql, DataSources.PostgreSql($"{folder}/{CrashSite.PostgreSql}")),
+        new MariaDbStore(CrashSite.MariaDb, DataSources.MariaDb($"{folder}/{CrashSite.MariaDb}")),
         await CrashSite.ClusterAt(folder, CrashSite.Participant).Transactions.OpenNodeStoreAsync(stop),
     ]);
 

@@ -6,7 +6,8 @@ namespace Ocf.Cli;
 /// <summary>
 /// A new database server with a table <c>t</c> of numbers. It listens on a socket in its folder, and on no port.
 /// </summary>
-internal sealed class DatabaseServer(string folder, string[][] setup, string[] command, SqlShell shell) : IDisposable
+internal sealed class DatabaseServer(string folder, string[][] setup, string[] command, DbDataSource source)
+    : IDisposable
 {
     private const string PostgreSqlHome = "/usr/lib/postgresql";
     private const string Remedy = "the test needs Debian's packages postgresql and mariadb-server";
@@ -15,7 +16,6 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly ServerProcess _server = new($"{folder}.log", command);
-    private readonly ShellSource _source = new(shell);
 
     /// <summary>
     /// Defines a PostgreSQL server. It refuses to run as root, so under root the user <c>postgres</c> must be able to
@@ -40,7 +40,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
                 "-c", "max_prepared_transactions=20", "-c", "shared_buffers=16MB",
                 "-c", "dynamic_shared_memory_type=mmap",
             ],
-            SqlShell.PostgreSql(folder));
+            DataSources.PostgreSql(folder));
     }
 
     public static DatabaseServer MariaDb(string folder, params string[] launcher)
@@ -58,7 +58,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
                 .. launcher, "/usr/sbin/mariadbd", .. common, "--skip-networking", $"--socket={folder}/socket",
                 "--innodb-buffer-pool-size=16M",
             ],
-            SqlShell.MariaDb(folder));
+            DataSources.MariaDb(folder));
     }
 
     public async Task CreateAsync(CancellationToken stop)
@@ -72,7 +72,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
         }
 
         await StartAsync(stop);
-        await using var create = _source.CreateCommand("CREATE TABLE t (number INT PRIMARY KEY)");
+        await using var create = source.CreateCommand("CREATE TABLE t (number INT PRIMARY KEY)");
         await create.ExecuteNonQueryAsync(stop);
     }
 
@@ -85,7 +85,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             _server.Start();
             try
             {
-                await using var connection = await _source.OpenConnectionAsync(stop);
+                await using var connection = await source.OpenConnectionAsync(stop);
                 return;
             }
             catch (DbException fault)
@@ -101,7 +101,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     public void Dispose()
     {
         _server.Dispose();
-        _source.Dispose();
+        source.Dispose();
         RemoveSharedMemory();
     }
 
