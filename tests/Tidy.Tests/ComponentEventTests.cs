@@ -62,7 +62,7 @@ public sealed class ComponentEventTests
     [InlineData("src/Core/Resources/Fencing/Fencer.cs", "src/Core/Resources/Fencing")]
     [InlineData("src/Core/Resources/Fencing/Any/Depth/File.cs", "src/Core/Resources/Fencing")]
     [InlineData("src/Core/Resources/Fencing/Watchdog/Part/File.cs", "src/Core/Resources/Fencing/Watchdog")]
-    [InlineData("src/Core/Resources/Model/File.cs", null)]
+    [InlineData("src/Core/Kernel/File.cs", null)]
     public void A_file_belongs_to_the_nearest_component_above_it(string file, string? folder) =>
         Assert.Equal(folder, ComponentFolderOf(file));
 

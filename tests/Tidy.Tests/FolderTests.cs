@@ -10,9 +10,6 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class FolderTests
 {
-    /// <summary>Groups take a <c>MessageKey</c>, whose released factory takes the <c>Cluster</c> above them.</summary>
-    private const string ReleasedCycle = "src/Client/Groups/MessageKey.cs";
-
     public static TheoryData<string> Projects =>
     [
         .. from path in SourceTree.Files("src")
@@ -21,17 +18,52 @@ public sealed class FolderTests
     ];
 
     [Theory, MemberData(nameof(Projects))]
-    public void Folders_use_each_other_in_one_direction(string project)
+    public void Folders_use_each_other_in_one_direction(string project) => AssertNoCycle([.. UsesIn(project)]);
+
+    /// <summary>
+    /// A component's class often has a folder to itself, above the folders of its parts. A cycle through that class and
+    /// those parts is no cycle of single folders, so this test counts a component's folders as one.
+    /// </summary>
+    [Fact]
+    public void A_component_and_another_folder_do_not_use_each_other()
     {
-        string[] cycles = [.. InCycles([.. UsesIn(project)]).Select(use => $"{use.From} -> {use.To}: {use.Example}")];
-        SourceTree.AssertNone(cycles, "These folders use each other in a circle; move what closes it:");
+        var components = ProductCode.Trees.Where(DeclaresComponent).Select(FolderOf).ToHashSet();
+        var uses =
+            from use in UsesIn("src/Core")
+            let joined = use with { From = UnitOf(use.From, components), To = UnitOf(use.To, components) }
+            where joined.From != joined.To
+            select joined;
+        AssertNoCycle([.. uses.DistinctBy(use => (use.From, use.To))]);
+    }
+
+    private static void AssertNoCycle(List<Use> uses) => SourceTree.AssertNone(
+        InCycles(uses).Select(use => $"{use.From} -> {use.To}: {use.Example}"),
+        "These folders use each other in a cycle; move what closes it:");
+
+    private static bool DeclaresComponent(SyntaxTree tree) => tree.GetRoot().DescendantNodes()
+        .OfType<ClassDeclarationSyntax>()
+        .Select(type => ProductCode.ModelOf(tree).GetDeclaredSymbol(type))
+        .OfType<INamedTypeSymbol>()
+        .Any(type => type.AllInterfaces.Any(implemented => implemented.Name == "IComponent"));
+
+    /// <summary>
+    /// Returns the nearest folder of a component at or above a folder; else the folder itself. The chapters directly
+    /// below <c>src/Core</c> interleave by design, so they are not joined.
+    /// </summary>
+    private static string UnitOf(string folder, HashSet<string> components)
+    {
+        for (var above = folder; above.Split('/').Length > 3; above = Path.GetDirectoryName(above) ?? "")
+        {
+            if (components.Contains(above)) return above;
+        }
+
+        return folder;
     }
 
     /// <summary>One use for each pair of folders.</summary>
     private static IEnumerable<Use> UsesIn(string project) =>
         (from name in ProductCode.Names
          where name.Name.SyntaxTree.FilePath.StartsWith(project + "/")
-         where name.Name.SyntaxTree.FilePath != ReleasedCycle || name.Name.Parent is not ParameterSyntax
          let type = name.Meaning as INamedTypeSymbol ?? name.Meaning.ContainingType
          where type is not null
          from declaration in type.DeclaringSyntaxReferences

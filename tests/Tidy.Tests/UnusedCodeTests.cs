@@ -13,9 +13,12 @@ public sealed class UnusedCodeTests
     private static readonly Dictionary<string, string> Kept = new()
     {
         ["Ocf.Cli.FaultMatrix.Format"] = "the serializer writes it",
-        ["Ocf.Client."] = "programs of users call it, and their hosts",
+        ["Ocf.Client.DistributedLock.NamedLock."] = "implements interfaces of the package DistributedLock",
+        ["Ocf.Client.DistributedLock.NamedSemaphore."] = "implements an interface of the package DistributedLock",
         ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",
-        ["Ocf.Grpc."] = "ASP.NET calls it, which this test does not know",
+        ["Ocf.Grpc.Delivery.ServeAsync("] = "its caller uses a type that protoc generates, which this test lacks",
+        ["Ocf.Grpc.NodeCalls.AskAsync("] = "the gRPC server calls it through a delegate",
+        ["Ocf.Grpc.NodeMethods.OnServiceMethodDiscovery("] = "the gRPC server calls it",
         ["Ocf.Hosting.Codec.Forms"] = "the protocol's pages and the hostile inputs go over every form",
         ["Ocf.Kernel.IPacked<TSelf>"] = "generated encoders call it",
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
@@ -40,6 +43,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Resources.FenceOrdered.Level"] = "it is released",
         ["Ocf.Resources.LeaseAsked.Level"] = "it is released",
         ["Ocf.Resources.StorageRestart.Level"] = "it is released",
+        ["Ocf.Resources.ResourceManager.IsLeaving"] = "it is released",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",
         ["Ocf.Scenarios.PromiseJudge.Results()"] = "released, so programs of users may call it",
@@ -79,6 +83,7 @@ public sealed class UnusedCodeTests
             from node in tree.GetRoot().DescendantNodes().OfType<MemberDeclarationSyntax>()
             from symbol in Declared(node)
             where !used.Contains(symbol) && symbol.DeclaredAccessibility != Accessibility.Private
+            where !IsClientApi(symbol)
             where !symbol.IsOverride && !Patterns.Contains(symbol.Name) && !Implements(symbol)
             select (ProductCode.At(node), symbol.ToDisplayString());
     }
@@ -91,6 +96,14 @@ public sealed class UnusedCodeTests
         where method.AttributeLists.ToString().Contains("UnmanagedCallersOnly(EntryPoint")
         from symbol in Declared(method)
         select symbol;
+
+    /// <summary>Programs of users call the public part of the client libraries.</summary>
+    private static bool IsClientApi(ISymbol symbol) =>
+        symbol.ContainingNamespace.ToDisplayString().StartsWith("Ocf.Client") && IsVisible(symbol);
+
+    private static bool IsVisible(ISymbol symbol) =>
+        symbol.DeclaredAccessibility is Accessibility.Public or Accessibility.Protected
+        && (symbol.ContainingType is null || IsVisible(symbol.ContainingType));
 
     private static bool IsKept(string name) => Kept.Keys.Any(name.StartsWith);
 

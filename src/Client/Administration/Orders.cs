@@ -280,7 +280,7 @@ public sealed class Orders : IOrders
         if (answer.Outcome == OperatorOutcome.Unknown || mayBeDone) throw new OutcomeUnknownException(answer.Why);
         throw new RequestRefusedException(answer.Why)
         {
-            IsNotFound = answer.IsNotFound, IsWithdrawn = answer.IsWithdrawn || ReleasedTexts.SaysWithdrawn(answer),
+            IsNotFound = answer.IsNotFound, IsWithdrawn = answer.IsWithdrawn || ReleasedReasons.SaysWithdrawn(answer),
         };
     }
 }

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Converts between findings and plain sentences; no other code parses status texts. Plug-ins, and nodes of releases
+/// Converts between findings and plain sentences. Plug-ins, and nodes of releases
 /// before protocol level 5, report sentences without codes. The strings matched here are the wording of those releases,
 /// so they must not change with the current wording.
 /// </summary>
@@ -40,16 +40,6 @@ internal static class ReleasedTexts
         .. details.Mismatches.Concat(details.Concerns).Select(clause => OfClause(details.Node, clause)),
         .. facts.Warnings.Select(OfSentence),
     ];
-
-    /// <summary>
-    /// Infers <see cref="ResourceStatus.IsUnmonitored"/> from the text that an earlier release sends.
-    /// </summary>
-    public static bool SaysUnmonitored(in ResourceStatus status) => status.IsDegraded
-        && status.Reason.StartsWith("degraded: monitor could not be run by the node", StringComparison.Ordinal);
-
-    /// <summary>Infers <see cref="OrderAnswered.IsWithdrawn"/> from the text that an earlier release sends.</summary>
-    public static bool SaysWithdrawn(OrderAnswered answer) =>
-        answer.Why.StartsWith("the move has failed, and is withdrawn", StringComparison.Ordinal);
 
     private static Finding OfClause(string node, string clause) =>
         Other.Of(clause) with { Node = node, Form = FindingForm.Clause };

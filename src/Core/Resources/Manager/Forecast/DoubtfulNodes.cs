@@ -14,7 +14,7 @@ internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet Without
         var nodes = NodeSet.Empty;
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in table.RunningOn(i))
-                if (table[node, i].IsUnmonitored || ReleasedTexts.SaysUnmonitored(table[node, i]))
+                if (table[node, i].IsUnmonitored || ReleasedReasons.SaysUnmonitored(table[node, i]))
                     nodes += node;
         return new(fullDisks, nodes);
     }
