@@ -7,6 +7,8 @@ namespace Ocf.Tests;
 /// <summary>Runs the program in this process, at the root of the tree, and keeps what it said.</summary>
 internal sealed record ProgramRun(int ExitCode, string Output, string Error)
 {
+    private const string FirstVersion = "admin_epoch=\"0\" epoch=\"1\" num_updates=\"0\"";
+
     public static string Root { get; } = FindRoot();
 
     /// <summary>The commands of both programs.</summary>
@@ -25,6 +27,11 @@ internal sealed record ProgramRun(int ExitCode, string Output, string Error)
         var code = await CommandLine.RunAsync(args, terminal);
         return new ProgramRun(code, output.ToString(), error.ToString());
     }
+
+    /// <summary>Returns the CIB that the import makes of crmsh text, with the parts that the schema requires.</summary>
+    public static string CibOf(string text) => CibFile.Among([("-", text)]).Xml
+        .Replace("<cib>", """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" """ + FirstVersion + ">")
+        .Replace("</cib>", "<status/></cib>");
 
     /// <summary>All that a user would see, for a golden file.</summary>
     public override string ToString() => $"exit {ExitCode}\n--- stdout\n{Output}--- stderr\n{Error}";

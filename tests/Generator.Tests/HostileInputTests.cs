@@ -26,7 +26,7 @@ public sealed class HostileInputTests
     {
         var count = int.Parse(
             Environment.GetEnvironmentVariable("OCF_INPUTS") ?? $"{UsualInputs}", CultureInfo.InvariantCulture);
-        var dice = new Dice(1);
+        var dice = new FuzzRandom(1);
         var samples = (
             from type in Samples.Numbered
             from _ in Enumerable.Range(0, SamplesOfEach)

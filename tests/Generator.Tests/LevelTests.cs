@@ -46,7 +46,7 @@ public sealed class LevelTests
 
     /// <summary>The fullest of some samples.</summary>
     private static Event? SampleOf(Type type) => Enumerable.Range(1, 20)
-        .Select(seed => (Event)Samples.Of(type, new Dice((ulong)seed)))
+        .Select(seed => (Event)Samples.Of(type, new FuzzRandom((ulong)seed)))
         .MaxBy(sample => Write(sample, ProtocolLevel.Newest).Length);
 
     private static Event? Read(byte[] bytes) =>

@@ -25,7 +25,7 @@ public sealed class ProtobufTests
         var (type, descriptor) = Find(name);
         for (var seed = 0UL; seed < SamplesOfEach; seed++)
         {
-            var ours = Samples.Of(type, new Dice(seed));
+            var ours = Samples.Of(type, new FuzzRandom(seed));
             var theirs = descriptor.Parser.ParseFrom(FieldsOf(ours));
             Assert.Equal(Meaning.Of(ours), Meaning.Of(theirs));
             Assert.Equal(ours, Read(type, theirs.ToByteArray()));
@@ -37,7 +37,7 @@ public sealed class ProtobufTests
     public void Fields_that_a_later_release_adds_are_passed_over(string name)
     {
         var (type, _) = Find(name);
-        var ours = Samples.Of(type, new Dice(1));
+        var ours = Samples.Of(type, new FuzzRandom(1));
         // Numbers that no type of ours has: a varint, eight bytes, a text, four bytes.
         byte[] added =
             [0x80, 0x7d, 5, 0x89, 0x7d, 1, 2, 3, 4, 5, 6, 7, 8, 0x92, 0x7d, 2, 65, 66, 0x9d, 0x7d, 1, 2, 3, 4];

@@ -37,7 +37,7 @@ internal static class Samples
     public static object? ValueOf(object owner, ParameterInfo field) =>
         owner.GetType().GetProperty(field.Name ?? "")?.GetValue(owner);
 
-    public static object Of(Type type, Dice dice)
+    public static object Of(Type type, FuzzRandom dice)
     {
         while (true)
         {
@@ -49,7 +49,7 @@ internal static class Samples
         }
     }
 
-    private static object? Value(ParameterInfo field, Dice dice)
+    private static object? Value(ParameterInfo field, FuzzRandom dice)
     {
         var max = field.GetCustomAttribute<MaxAttribute>();
         if (field.ParameterType is not { IsGenericType: true } generic)
@@ -63,7 +63,7 @@ internal static class Samples
         return list;
     }
 
-    private static object One(Type type, long? max, Dice dice)
+    private static object One(Type type, long? max, FuzzRandom dice)
     {
         if (type == typeof(string)) return Text(max ?? 0, dice);
         if (type == typeof(Payload))
@@ -86,7 +86,7 @@ internal static class Samples
         return type.GetMethod("TryUnpack") is { } unpack ? Packed(unpack, dice) : Of(type, dice);
     }
 
-    private static Type AnyMessage(Dice dice)
+    private static Type AnyMessage(FuzzRandom dice)
     {
         // No message that holds another can stand within one.
         var messages = Numbered.Where(type => type.IsAssignableTo(typeof(Message))
@@ -94,7 +94,7 @@ internal static class Samples
         return messages[dice.Below(messages.Count)];
     }
 
-    private static object Packed(MethodInfo unpack, Dice dice)
+    private static object Packed(MethodInfo unpack, FuzzRandom dice)
     {
         while (true)
         {
@@ -103,7 +103,7 @@ internal static class Samples
         }
     }
 
-    private static string Text(long max, Dice dice)
+    private static string Text(long max, FuzzRandom dice)
     {
         var text = new StringBuilder();
         // A letter has up to four bytes.

@@ -24,6 +24,7 @@ public sealed partial class TreeTests
         ["tests/Scheduler.Tests/Oracle"] = "compares plans for random clusters with those of another scheduler",
         ["tests/Scheduler.Tests/Speed"] = "measures plans for large clusters",
         ["tests/Scheduler.Tests/Suite"] = "compares plans with those of another scheduler",
+        ["tests/Shared"] = "the support library of all test projects",
         ["tests/Sim.Tests/Votequorum"] = "compares quorum with that of another stack",
         ["tests/Sim.Tests/Checkers"] = "the checkers of all components at work, each with a planted bug",
         ["tests/Sim.Tests/Placement"] = "compares where generated clusters settle with all their placements",

@@ -39,7 +39,7 @@ public sealed class PrinterTests
 
     [Fact]
     public void Long_values_a_plain_set_and_a_device_in_a_group_are_printed_and_imported() => Check(
-        PacemakerTools.CibOf("""
+        ProgramRun.CibOf("""
             node 1: ash
             node 2: elm
             primitive the-file-system-of-the-first-database-of-the-shop-in-the-west Filesystem \

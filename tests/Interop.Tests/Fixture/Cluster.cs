@@ -58,7 +58,7 @@ public sealed class Cluster : Machines
     public void Await(int number, string condition)
     {
         (int ExitCode, string Output) last = (0, "");
-        Polling.Until(Holds, () => $"{condition} on n{number}: {last.Output}");
+        BlockingWait.Until(Holds, () => $"{condition} on n{number}: {last.Output}");
 
         bool Holds()
         {
@@ -90,6 +90,6 @@ public sealed class Cluster : Machines
     {
         // No exit code is asserted, because the others may fence the machine before kill has returned.
         this[number].Try($"kill -{signal} {Node(number).Id}");
-        Polling.Until(() => Node(number).HasExited, Node(number).ToString);
+        BlockingWait.Until(() => Node(number).HasExited, Node(number).ToString);
     }
 }

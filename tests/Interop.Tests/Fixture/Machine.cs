@@ -42,7 +42,7 @@ public sealed class Machine
     public string Await(string command, string part = "")
     {
         (int ExitCode, string Output) last = (0, "");
-        Polling.Until(
+        BlockingWait.Until(
             () => (last = Try(command)).ExitCode == 0 && last.Output.Contains(part, StringComparison.Ordinal),
             () => $"{Name}$ {command}\nwanted '{part}', found exit code {last.ExitCode}:\n{last.Output}");
         return last.Output;

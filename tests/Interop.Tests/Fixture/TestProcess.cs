@@ -99,7 +99,7 @@ public sealed class TestProcess
 
     public override string ToString() => string.Join('\n', [_title, .. Lines.TakeLast(ShownLines)]);
 
-    internal TimeSpan Limit { get; init; } = Polling.Limit;
+    internal TimeSpan Limit { get; init; } = BlockingWait.Limit;
 
     private void Await(string what, Func<bool> condition)
     {

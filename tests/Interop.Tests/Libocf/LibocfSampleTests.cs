@@ -20,7 +20,7 @@ public sealed class LibocfSampleTests
         var draft = stack.Start(1, $"{Samples.Value}/draft");
         var minority = stack.Start(3, $"{Installed.Compile("calls.c")} minority");
         AwaitOneView(members);
-        Polling.Until(() => members.All(each => each.Lines.Contains("quorum yes")), () => "quorum");
+        BlockingWait.Until(() => members.All(each => each.Lines.Contains("quorum yes")), () => "quorum");
         Talk(chats, "1 2 3", "before");
         draft.AwaitLine("size=3 gone=0 joined=3");
         minority.AwaitLine("ready");
@@ -69,7 +69,7 @@ public sealed class LibocfSampleTests
         idle.Finish();
     }
 
-    private static void AwaitOneView(TestProcess[] members) => Polling.Until(
+    private static void AwaitOneView(TestProcess[] members) => BlockingWait.Until(
         () => members.Select(LastView).Distinct().ToList() is [var view] && view.StartsWith("3 "),
         () => string.Join('\n', members.Select(LastView)));
 

@@ -15,7 +15,7 @@ public sealed class ServiceTests
         {
             var clients = cluster.All.Select(machine => machine.Start(Installed.Compile(source))).ToList();
             // If one fails, the others may wait for it.
-            Polling.Until(() => clients.Exists(client => client.HasExited), () => source);
+            BlockingWait.Until(() => clients.Exists(client => client.HasExited), () => source);
             foreach (var client in clients.OrderBy(client => !client.HasExited)) client.Finish();
         }
     }
@@ -94,7 +94,7 @@ public sealed class ServiceTests
     private static ulong AwaitToken(TestProcess leader) =>
         ulong.Parse(leader.AwaitLine("elected").Split(' ')[^1], CultureInfo.InvariantCulture);
 
-    private static void AwaitLeader(TestProcess follower, string text) => Polling.Until(
+    private static void AwaitLeader(TestProcess follower, string text) => BlockingWait.Until(
         () => follower.Output.Contains($"sample/leader = {text}") && follower.Output.Contains($": {text}"),
         follower.ToString);
 }

@@ -146,7 +146,7 @@ public sealed class HostileClientTests : IDisposable
         const int ofOneClient = 5000;
         var inputs = Environment.GetEnvironmentVariable("OCF_INPUTS") ?? (Sweep.IsRelease ? "10000000" : "50000");
         var left = int.Parse(inputs, CultureInfo.InvariantCulture);
-        var dice = new Dice(1);
+        var dice = new FuzzRandom(1);
         ClientRequest[] requests = [.. DeclaredRequests.Names.Select(name => DeclaredRequests.Of(name.Data))];
         var last = 0UL;
         byte[] Sample()

@@ -16,7 +16,7 @@ internal sealed class NodeReplacements
     private static readonly string[] Machines = ["a", "b", "c", "d", "e", "f", "g"];
 
     private readonly Site _site;
-    private readonly Dice _dice;
+    private readonly FuzzRandom _dice;
     private readonly Wiring _wiring;
     private readonly List<string> _members = ["a", "b", "c"];
 
@@ -27,7 +27,7 @@ internal sealed class NodeReplacements
     private NodeReplacements(Site site, ulong seed)
     {
         _site = site;
-        _dice = new Dice(seed);
+        _dice = new FuzzRandom(seed);
         _wiring = (Wiring)(seed % 3);
     }
 

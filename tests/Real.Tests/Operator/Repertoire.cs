@@ -54,7 +54,8 @@ internal static class Repertoire
             Ends = IsOfExtra, Promise = end => !end.File.Contains("name: extra"),
         }),
         new("resource rename", 4, it => Writes($"{it.Id} {it.NewId}", $"id: {it.NewId}") with { Renames = it.Group }),
-        new("resource update", 3, it => Updates(it.Primitive, it.OneOf("version", "level"), $"v{it.Dice.Below(3)}")),
+        new("resource update", 3, it =>
+            Updates(it.Primitive, it.OneOf("version", "level"), $"v{it.FuzzRandom.Below(3)}")),
         new("resource meta", 1, it => Updates(it.Primitive, "migration-threshold", it.OneOf("3", "5"))),
         new("resource edit", 1, it => new(it.Id)),
         new("constraint add", 2, it => new(Constraint(it))),
@@ -68,7 +69,7 @@ internal static class Repertoire
         new("property set", 1, _ => new("stop-all-resources=true") { Sets = new(StopAll) }),
         new("property set", 0, _ => new("stop-all-resources=") { Ends = Is(StopAll) }, StopAll),
         new("config apply", 6, it => OldFile(it, it.OneOf("kept.yaml", "kept.yaml", "shown.yaml"))),
-        new("config rollback", 3, it => OldFile(it, $"{1 + it.Dice.Below((int)it.Status.Details.Revision + 1)}")),
+        new("config rollback", 3, it => OldFile(it, $"{1 + it.FuzzRandom.Below((int)it.Status.Details.Revision + 1)}")),
         new("fence device add", 1, _ => Writes("spare fence_test --fence-agents fence", "id: spare")),
         new("fence device update", 1, it => new($"pdu pcmk_off_timeout={it.OneOf("70", "80")} --fence-agents fence")),
         new("fence device delete", 1, _ => new("spare") { Promise = end => !end.File.Contains("id: spare") }),
@@ -124,7 +125,7 @@ internal static class Repertoire
     public static Entry Draw(Scene scene)
     {
         while (true)
-            if (scene.Dice.Pick(ByWeight).EntryIn(scene) is { } entry)
+            if (scene.FuzzRandom.Pick(ByWeight).EntryIn(scene) is { } entry)
                 return entry;
     }
 

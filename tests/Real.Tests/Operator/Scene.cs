@@ -4,7 +4,7 @@ using Ocf.Generator.Tests;
 namespace Ocf.Tests.Operator;
 
 /// <summary>The status before a command, and the terminal, node and subject that the seed has chosen.</summary>
-internal sealed record Scene(Dice Dice, ClusterStatus Status, string Terminal, string Node, string Subject)
+internal sealed record Scene(FuzzRandom FuzzRandom, ClusterStatus Status, string Terminal, string Node, string Subject)
 {
     /// <summary>The groups in which an old file may have other ids.</summary>
     public IReadOnlyCollection<string> Renamed { get; init; } = [];
@@ -22,7 +22,7 @@ internal sealed record Scene(Dice Dice, ClusterStatus Status, string Terminal, s
 
     public bool AreAllUp => Status.Nodes.All(each => each.IsMember);
 
-    public static Scene Draw(Dice dice, ClusterStatus status) => new(
+    public static Scene Draw(FuzzRandom dice, ClusterStatus status) => new(
         dice, status, dice.Pick([.. status.Nodes.Where(each => each.IsMember)]).Name, dice.Pick(status.Nodes).Name,
         dice.Pick(Services.Subjects));
 
@@ -33,12 +33,12 @@ internal sealed record Scene(Dice Dice, ClusterStatus Status, string Terminal, s
     public string IdOf(string subject) => Status.Resources.SelectMany(each => (string[])[each.Id, each.Group])
         .FirstOrDefault(id => Services.SubjectOf(id) == subject) ?? subject;
 
-    public string OneOf(params string[] words) => Dice.Pick(words);
+    public string OneOf(params string[] words) => FuzzRandom.Pick(words);
 }
 
 internal static class Choices
 {
-    public static T Pick<T>(this Dice dice, IReadOnlyList<T> all) => all[dice.Below(all.Count)];
+    public static T Pick<T>(this FuzzRandom dice, IReadOnlyList<T> all) => all[dice.Below(all.Count)];
 
-    public static bool Chance(this Dice dice, int percent) => dice.Below(100) < percent;
+    public static bool Chance(this FuzzRandom dice, int percent) => dice.Below(100) < percent;
 }

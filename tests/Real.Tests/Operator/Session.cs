@@ -8,7 +8,7 @@ internal sealed class Session
 {
     private readonly Site _site;
     private readonly string[] _machines;
-    private readonly Dice _dice;
+    private readonly FuzzRandom _dice;
     private readonly Judge _judge;
     private readonly Keyboard _keyboard;
     private readonly HashSet<string> _renamed = [];

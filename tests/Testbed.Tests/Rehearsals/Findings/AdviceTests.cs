@@ -75,7 +75,7 @@ public sealed class AdviceTests
             new Fix.WaitForAll(), new Fix.AddArbiter(), new Fix.AddWatchdogs(TimeSpan.FromSeconds(30)),
             new Fix.Unban("vip", NodeSet.FirstNodes(3)),
         ];
-        using var tools = new PacemakerTools(PacemakerTools.CibOf(Text));
+        using var tools = new PacemakerTools(ProgramRun.CibOf(Text));
         tools.Save("corosync.conf", LiveClaimTests.Corosync(Text, ""));
         var origin = FixCommandsTests.OriginOf(tools.Cib);
         var commands = Assert.Single(
@@ -142,7 +142,7 @@ public sealed class AdviceTests
 
     private static async Task FollowAsync(string text)
     {
-        using var tools = new PacemakerTools(PacemakerTools.CibOf(text).Replace("rsc-options", "defaults"));
+        using var tools = new PacemakerTools(ProgramRun.CibOf(text).Replace("rsc-options", "defaults"));
         var corosync = LiveClaimTests.Corosync(text, text.StartsWith(Trio) ? "" : "quorum.two_node=1");
         var before = await FindingsAsync(tools.Cib, tools.Save("corosync.conf", corosync));
         var report = JsonNode.Parse(await RehearseAsync(tools.Cib, "-o", "json"));

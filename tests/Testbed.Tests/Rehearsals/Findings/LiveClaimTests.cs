@@ -22,7 +22,7 @@ public sealed class LiveClaimTests(ITestOutputHelper output)
     private async Task CheckAsync(LiveClaim claim, bool isTrue)
     {
         var text = PacemakerClaimTests.Variant(claim.Cluster, isTrue);
-        using var tools = new PacemakerTools(PacemakerTools.CibOf(text));
+        using var tools = new PacemakerTools(ProgramRun.CibOf(text));
         var settings = PacemakerClaimTests.Variant(claim.Corosync, isTrue);
         var corosync = tools.Save("corosync.conf", Corosync(text, settings));
         foreach (var says in claim.Says) await PacemakerClaimTests.AssertSaidAsync(says, isTrue, text, corosync);

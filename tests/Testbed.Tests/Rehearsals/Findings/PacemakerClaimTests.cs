@@ -98,7 +98,7 @@ public sealed class PacemakerClaimTests
     /// <returns>The actions of the last run, and then the CIB.</returns>
     private static string Simulate(string text, string events)
     {
-        using var tools = new PacemakerTools(PacemakerTools.CibOf(text));
+        using var tools = new PacemakerTools(ProgramRun.CibOf(text));
         var nodes = Regex.Matches(text, @"(?m)^node \d: (\w+)").Select(each => $"-u {each.Groups[1]}");
         var printed = "";
         foreach (var options in (events == "" ? [] : events.Split('|')).Prepend($"-q true {string.Join(' ', nodes)}"))

@@ -37,9 +37,10 @@ public static class Releases
 
     public static string Last => Known[^1].Commit[..8];
 
-    public static string Root => Path.GetFullPath(Beside.Me("../../.."));
+    public static string Root => Path.GetFullPath(Beside.Me("../.."));
 
-    public static string Recording(string release, string file) => Beside.Me($"{release}/{file}");
+    public static string Recording(string release, string file) =>
+        Path.Combine(Root, "tests", "Real.Tests", "Releases", release, file);
 
     public static int LevelOf(string release) => Find(release).Level;
 

@@ -1,7 +1,7 @@
 namespace Ocf.Generator.Tests;
 
 /// <summary>The same numbers for the same seed on every machine and in every release (SplitMix64).</summary>
-internal sealed class Dice(ulong seed)
+internal sealed class FuzzRandom(ulong seed)
 {
     private ulong _state = seed;
 

@@ -18,8 +18,8 @@ internal static class Repository
     private static string FindRoot([CallerFilePath] string here = "")
     {
         var folder = Path.GetDirectoryName(here);
-        while (folder is not null && !File.Exists(Path.Combine(folder, "Ocf.sln"))) folder = Path.GetDirectoryName(
-            folder);
+        while (folder is not null && !File.Exists(Path.Combine(folder, "Ocf.sln")))
+            folder = Path.GetDirectoryName(folder);
         return folder ?? throw new DirectoryNotFoundException("no Ocf.sln above " + here);
     }
 }

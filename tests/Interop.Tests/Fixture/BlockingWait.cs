@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Ocf.Tests;
 
-internal static class Polling
+internal static class BlockingWait
 {
     /// <summary>Only a failing test waits this long. <c>OCF_PATIENCE</c> gives other seconds, for debugging.</summary>
     public static TimeSpan Limit { get; } = TimeSpan.FromSeconds(

@@ -5,8 +5,6 @@ namespace Ocf.Tests;
 /// <summary>A folder with a <c>cib.xml</c>, on which Pacemaker's own tools work without a cluster.</summary>
 internal sealed class PacemakerTools : IDisposable
 {
-    private const string FirstVersion = "admin_epoch=\"0\" epoch=\"1\" num_updates=\"0\"";
-
     private readonly string _folder = Directory.CreateTempSubdirectory("ocf-pacemaker-").FullName;
 
     public PacemakerTools(string cib) => Save("cib.xml", cib);
@@ -14,11 +12,6 @@ internal sealed class PacemakerTools : IDisposable
     public string Cib => File.ReadAllText(Path.Combine(_folder, "cib.xml"));
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
-
-    /// <summary>What the import makes of a text of crmsh, with what the schema demands beside it.</summary>
-    public static string CibOf(string text) => Cli.CibFile.Among([("-", text)]).Xml
-        .Replace("<cib>", """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" """ + FirstVersion + ">")
-        .Replace("</cib>", "<status/></cib>");
 
     public string Save(string name, string text)
     {

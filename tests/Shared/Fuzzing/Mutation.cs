@@ -5,7 +5,7 @@ internal static class Mutation
 {
     private static readonly byte[] Extremes = [0, 1, 0x7f, 0x80, 0xff];
 
-    public static byte[] Of(byte[] bytes, byte[] other, Dice dice)
+    public static byte[] Of(byte[] bytes, byte[] other, FuzzRandom dice)
     {
         var at = dice.Below(bytes.Length + 1);
         var end = at + dice.Below(bytes.Length - at + 1);

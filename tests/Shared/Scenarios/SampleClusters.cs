@@ -7,11 +7,11 @@ namespace Ocf.Tests;
 internal static class SampleClusters
 {
     public static TheoryData<string> Examples =>
-        [.. new DirectoryInfo(Path.Combine(ProgramRun.Root, "samples/clusters")).GetFiles().Select(file => file.Name)];
+        [.. new DirectoryInfo(Path.Combine(Repository.Root, "samples/clusters")).GetFiles().Select(file => file.Name)];
 
     public static ClusterConfiguration Read(string example)
     {
-        var path = Path.Combine(ProgramRun.Root, "samples/clusters", example);
+        var path = Path.Combine(Repository.Root, "samples/clusters", example);
         var read = ClusterFileReader.Read(File.ReadAllBytes(path), path);
         Assert.Empty(read.Diagnostics);
         return read.Value!.Cluster;
