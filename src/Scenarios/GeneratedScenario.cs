@@ -15,6 +15,7 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
     /// </summary>
     public Scenario? Read(ValueReader values)
     {
+        // The last alternative of every choice gives the largest cluster, which is read only for its errors.
         Read(new Bound(count => count - 1), values);
         return Read(new Bound(_ => 0), values) is { } smallest
             ? smallest with { Drawn = draw, GeneratedBy = For }

@@ -33,6 +33,7 @@ internal sealed class LastingFaults(ClusterConfiguration cluster, RandomSource r
         foreach (var step in kinds[(int)random.Below(kinds.Count)]) draft.AddStep($"{Begins}, {step}");
     }
 
+    /// <summary>Returns the faults to choose from, each as the steps that inject it.</summary>
     private IEnumerable<string[]> Kinds()
     {
         string[] witness =

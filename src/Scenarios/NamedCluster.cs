@@ -29,6 +29,7 @@ internal static class NamedCluster
 
     private static YamlMapping? ReadCluster(string path, Place place, ValueReader values, Testbed testbed)
     {
+        // One extra byte lets the reader detect a file that is too long.
         var bytes = new byte[SourceText.MaxBytes + 1];
         int length;
         try
@@ -69,7 +70,8 @@ internal static class NamedCluster
         var lines = source.Text.Split('\n');
         var line = lines.ElementAtOrDefault(name.Place.Line - 1) ?? "";
         var start = name.Place.Column - 1;
-        var end = start + name.Value.Length + (name.IsPlain ? 0 : 2);
+        var quoteLength = name.IsPlain ? 0 : 2;
+        var end = start + name.Value.Length + quoteLength;
         if (end > line.Length || line[start..end].Trim('"', '\'') != name.Value) return null;
         lines[name.Place.Line - 1] = line[..start] + cluster + line[end..];
         return string.Join('\n', lines);

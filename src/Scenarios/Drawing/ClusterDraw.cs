@@ -26,6 +26,7 @@ public sealed record ClusterDraw(
     {
         if (!HasEverything) return new ClusterDrawer(choices, this).Draw();
         var random = new RandomSource(choices, "cluster", "shape");
+        // One cluster in four gets dependencies, and another one in four gets all kinds of object.
         var richness = random.Below(4);
         var shape = this with
         {
@@ -68,11 +69,14 @@ public sealed record ClusterDraw(
         if (nodes is null) return draw;
         var ends = nodes.Value.Split("..");
         if (ends.Length <= 2 && int.TryParse(ends[0], out var least) && int.TryParse(ends[^1], out var most)
-            && least >= 1 && least <= most && most <= MaxNodes)
+            && IsValidRange(least, most))
             return draw with { LeastNodes = least, MostNodes = most };
         values.Diagnostics.Error(
             nodes.Place, Codes.BadNumber,
             $"'{nodes.Value}' is no number of nodes to draw; write one such as 5, or a range from 1..{MaxNodes}");
         return Default;
     }
+
+    private static bool IsValidRange(int min, int max) => min >= 1 && min <= max && max <= MaxNodes;
+
 }

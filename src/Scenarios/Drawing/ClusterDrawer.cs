@@ -42,6 +42,7 @@ internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)
     {
         var nodes = new MappingBuilder();
         var haveEqualVotes = isTwoNode || _nodes.CoinFlip();
+        // Some clusters have gaps between their node numbers. A number that equals the node's position is left out.
         var step = _nodes.OneOf(1, 1, 1, 7);
         for (var i = 0; i < names.Length; i++)
         {

@@ -13,6 +13,8 @@ internal sealed class Draft
     public const string End = "40s";
 
     private readonly List<Feature> _features = [];
+
+    // The random stream of the feature that is being added.
     private readonly RandomSource _random;
 
     /// <param name="file">A scenario whose cluster has already been generated.</param>
@@ -85,6 +87,7 @@ internal sealed class Draft
     public bool HasResource(string id) =>
         Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);
 
+    /// <summary>Chooses an item at random. Listing an item several times makes it more likely.</summary>
     public string OneOf(params ReadOnlySpan<string> items) => _random.OneOf(items);
 
     public string Get(string section, string key) => Part(Cluster, section).TextOf(key);

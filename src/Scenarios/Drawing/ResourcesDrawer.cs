@@ -35,7 +35,8 @@ internal sealed class ResourcesDrawer(IChoices choices, string[] nodes)
 
     private YamlMapping Member()
     {
-        var member = new MappingBuilder().Add("id", $"r{++_members}");
+        _members++;
+        var member = new MappingBuilder().Add("id", $"r{_members}");
         AddPrimitive(member);
         return member.Mapping;
     }

@@ -14,6 +14,7 @@ internal static class AwaitsCleanupExemption
         + "the node on which it failed). Or it has run twice, and its `multiple-active` is not `stop_start`.")
     { AwaitsOperator = true };
 
+    /// <summary>Returns whether a failure has blocked one of the tied resources.</summary>
     public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied) =>
         !recovery.FailedOn(tied, OnFail.Block).IsEmpty || tied.Exists(each => IsBlockedAfterReset(recovery, each));
 
@@ -33,8 +34,13 @@ internal static class AwaitsCleanupExemption
     /// Returns whether a non-promotable clone is blocked: its stop has failed again after a watchdog reset, which
     /// causes no second reset.
     /// </summary>
-    private static bool IsBlockedAfterReset(RecoveryCase recovery, Resource resource) =>
-        resource.CloneOptions is { IsPromotable: false, Max: not 1 } && recovery.Truth is IExactTruth truth
-        && !recovery.StuckWith([resource]).Where(node => truth.Cluster.WatchdogOf(node) is not null
-            && truth.LifeOf(node) > 1 && !truth.ActiveOn(resource.Index).Contains(node)).IsEmpty;
+    private static bool IsBlockedAfterReset(RecoveryCase recovery, Resource resource)
+    {
+        var isPlainClone = resource.CloneOptions is { IsPromotable: false, Max: not 1 };
+        if (!isPlainClone || recovery.Truth is not IExactTruth truth) return false;
+        // An incarnation number above one means that the node has restarted.
+        var stuckAfterReset = recovery.StuckWith([resource]).Where(node => truth.Cluster.WatchdogOf(node) is not null
+            && truth.LifeOf(node) > 1 && !truth.ActiveOn(resource.Index).Contains(node));
+        return !stuckAfterReset.IsEmpty;
+    }
 }

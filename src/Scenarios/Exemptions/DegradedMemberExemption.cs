@@ -24,6 +24,7 @@ internal static class DegradedMemberExemption
     /// </summary>
     public static bool ExcusesAbsence(IExactTruth truth, FencingEntry request, long decidedAt)
     {
+        // The view has formed after this time. A member that has been sound since before it cannot be at fault.
         var formedAt = decidedAt - 2 * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         var view = truth.ViewOf(request.By)?.Nodes ?? NodeSet.Empty;
         var degraded = (view + request.By).Where(member => !(truth.SoundSince(member) < formedAt));

@@ -19,6 +19,6 @@ internal static class DivergedHistoriesExemption
         && (truth.Exemptions.Quorums.IsRevived || (truth.Exemptions.Copies.IsDamaged && !exact.ReplacedDisks.IsEmpty))
         && exact.AsksToChooseHistory;
 
-    /// <summary>Excuses a core that has not formed one view.</summary>
+    /// <summary>Excuses a core (the healthy nodes that should form the cluster) that has not formed one view.</summary>
     public static bool ExcusesAbsence(ITruth truth) => HoldsUp(truth) && truth.Exempts(Definition);
 }

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Exempts a core whose majority depends on nodes with empty disks, whose votes do not count yet.</summary>
+/// <summary>Exempts a core whose majority depends on nodes with empty disks, whose votes do not count yet. The core is the set of healthy nodes that should form the cluster.</summary>
 internal static class EmptyDisksExemption
 {
     public static Exemption Definition { get; } = new(
@@ -30,14 +30,18 @@ internal static class EmptyDisksExemption
         foreach (var node in core)
         {
             if (truth.Quorate(node)) return false;
+            // Disk number zero is the disk with which the node began the run.
             if (truth.ViewOf(node) is not { } view || truth.DiskOf(node, view.IncarnationOf(node)) != 0) continue;
             if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) remember += node;
         }
 
         remember &= joined;
         var due = truth.Exemptions.Quorums.Winners;
-        return remember != core && !(due?.Files ?? [truth.Cluster]).All(file => MostVotes.Have(remember, file))
-            && due?.Include(due.Keepers(core)) != true;
+        if (remember == core) return false;
+        var files = due?.Files ?? [truth.Cluster];
+        if (files.All(file => MostVotes.Have(remember, file))) return false;
+        var winsByQuorumRule = due?.Include(due.Keepers(core)) == true;
+        return !winsByQuorumRule;
     }
 
     /// <summary>
@@ -48,9 +52,11 @@ internal static class EmptyDisksExemption
     {
         var inside = core.Where(truth.Quorate);
         var joined = truth.Exemptions.Quorums.HadQuorum;
-        return truth is IServiceTruth exact && !degraded.Where(exact.IsDegraded).IsEmpty && !inside.IsEmpty
-            && truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster)
-            && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
+        if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || inside.IsEmpty)
+            return false;
+        var needsDegradedMembers =
+            truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster);
+        return needsDegradedMembers && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
     }
 
     /// <summary>

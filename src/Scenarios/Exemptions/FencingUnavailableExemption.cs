@@ -17,7 +17,8 @@ internal static class FencingUnavailableExemption
         var truth = recovery.Truth;
         if (!truth.Cluster.Properties.FencingEnabled) return false;
         var due = recovery.DueForFencing();
-        return !recovery.Fenceable(_ => NodeSet.Empty).Contains(due) || truth.Cluster.Fencing.Any(device =>
+        var haveDevice = recovery.Fenceable(_ => NodeSet.Empty);
+        return !haveDevice.Contains(due) || truth.Cluster.Fencing.Any(device =>
             CannotFence(truth, recovery.Core, device, due & device.Targets)
             || (device.LeavesPower && CannotUnfence(truth, recovery.Core, device)));
     }
@@ -41,9 +42,14 @@ internal static class FencingUnavailableExemption
         if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
         var members = core - truth.RemoteNodes;
         if (device.IsHeuristic && exact.Unplugged.Contains(members)) return true;
-        // A node resets itself by its watchdog or poison pill, so a fault on its own side counts too.
-        return !targets.Where(target => !(device.IsWatchdog ? members + target : members)
-            .Where(requester => exact.FailsRequest(device.Index, requester, target)).IsEmpty).IsEmpty;
+        return !targets.Where(HasFailingRequester).IsEmpty;
+
+        bool HasFailingRequester(NodeId target)
+        {
+            // A node resets itself by its watchdog or poison pill, so a fault on its own side counts too.
+            var requesters = device.IsWatchdog ? members + target : members;
+            return !requesters.Where(requester => exact.FailsRequest(device.Index, requester, target)).IsEmpty;
+        }
     }
 
     /// <summary>

@@ -37,6 +37,7 @@ internal static class MissedChangeExemption
         return true;
     }
 
+    /// <summary>Returns whether only votes have changed, and no node of the core has a majority by its own cluster file.</summary>
     private static bool LacksVotes(ITruth truth, NodeSet core) =>
         truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
         && !truth.Exemptions.Quorums.HasRules

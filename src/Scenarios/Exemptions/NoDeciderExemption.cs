@@ -36,8 +36,10 @@ internal static class NoDeciderExemption
 
         // A node that leads the log can decide, however it has learnt that its peer is off.
         var absent = truth.Cluster.MemberNodes - truth.RemovedNodes - node;
-        return (truth.AreSwitchesHealthy && absent.Where(each => truth.Fenced(each) && !truth.HasPower(each)) == absent)
-            || truth.StatusOf(node, "state")?.Values
-                .Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
+        var isPeerOff = truth.AreSwitchesHealthy
+            && absent.Where(each => truth.Fenced(each) && !truth.HasPower(each)) == absent;
+        if (isPeerOff) return true;
+        return truth.StatusOf(node, "state")?.Values
+            .Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
     }
 }

@@ -24,16 +24,23 @@ internal static class PillNotRegisteredExemption
             .Aggregate(NodeSet.Empty, (all, pill) => all | exact.UnregisteredOn(pill.Index))
         : NodeSet.Empty;
 
+    /// <summary>Returns whether a node that must be fenced has only devices on which it has not registered.</summary>
     private static bool LacksRegistration(IExactTruth truth, RecoveryCase recovery) => recovery.DueForFencing()
         .Overlaps(recovery.Fenceable(_ => NodeSet.Empty) - recovery.Fenceable(truth.UnregisteredOn));
 
-    private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryCase recovery) =>
-        truth.Cluster.Properties.StartupFencing
-        && !(truth.Cluster.AllNodes - truth.RemovedNodes - recovery.Core - truth.Exemptions.Quorums.Joined)
+    /// <summary>Returns whether startup fencing waits for a node that has never joined, and has never read its pills.</summary>
+    private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryCase recovery)
+    {
+        if (!truth.Cluster.Properties.StartupFencing) return false;
+        var neverJoined = truth.Cluster.AllNodes - truth.RemovedNodes - recovery.Core - truth.Exemptions.Quorums.Joined;
+        return !neverJoined
             .Where(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPill(truth, node)).IsEmpty;
+    }
 
-    private static bool HasOnlyUnreadPill(IExactTruth truth, NodeId node) =>
-        truth.Cluster.Fencing.Where(device => device.Targets.Contains(node) && !device.IsKdump).ToList()
-            is { Count: > 0 } devices
-        && devices.TrueForAll(device => device.IsPoisonPill && !truth.HasRead(device.Index, node));
+    private static bool HasOnlyUnreadPill(IExactTruth truth, NodeId node)
+    {
+        var devices = truth.Cluster.Fencing.Where(device => device.Targets.Contains(node) && !device.IsKdump).ToList();
+        return devices.Count > 0
+            && devices.TrueForAll(device => device.IsPoisonPill && !truth.HasRead(device.Index, node));
+    }
 }

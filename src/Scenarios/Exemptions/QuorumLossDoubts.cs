@@ -11,6 +11,7 @@ internal sealed class QuorumLossDoubts(IServiceTruth truth)
     // By node: when it was last seen at one end of a broken link, whose other end was not healthy.
     private readonly long?[] _cutAt = new long?[truth.Cluster.Nodes.Count];
 
+    // By node: the exemption that covers its last loss of quorum.
     private readonly Exemption?[] _lostQuorumBy = new Exemption?[truth.Cluster.Nodes.Count];
 
     public void NoteCuts(NodeSet healthy)
@@ -22,6 +23,7 @@ internal sealed class QuorumLossDoubts(IServiceTruth truth)
             foreach (var node in healthy)
                 if (!truth.AreInContact(node, other))
                     cut += node;
+            // A node that reaches no healthy node is simply cut off, and cannot keep one of them out of the view.
             if (cut == healthy) continue;
             foreach (var node in cut) _cutAt[node.Index] = truth.Now;
         }

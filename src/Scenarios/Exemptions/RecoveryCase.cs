@@ -28,6 +28,7 @@ internal sealed class RecoveryCase(
     public bool IsAnyActiveOutside(List<Resource> resources) =>
         resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index)));
 
+    /// <summary>Returns the nodes outside the core, and those that a failed stop or another failure may require to be fenced.</summary>
     public NodeSet DueForFencing() =>
         (truth.Cluster.AllNodes - truth.RemovedNodes - core) | StuckWith(truth.Cluster.Resources)
         | FailedOn(truth.Cluster.Resources.Where(StopCauses.FencesOnFailure), OnFail.Fence);
@@ -49,6 +50,7 @@ internal sealed class RecoveryCase(
         .Aggregate(NodeSet.Empty, (all, each) =>
             all | (truth is IExactTruth ? truth.Resource(each.Index).FailedOn : core));
 
+    /// <summary>Returns the nodes of the core on which the stop of one of these resources may have failed.</summary>
     public NodeSet StuckWith(IEnumerable<Resource> resources) =>
         core.Where(node => resources.Any(each => truth.MayBeStuck(each.Index, node)));
 }

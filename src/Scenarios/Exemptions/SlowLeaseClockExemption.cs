@@ -5,6 +5,8 @@ namespace Ocf.Scenarios;
 /// <summary>Exempts a ticket lease if a clock has recently exceeded the drift limit that leases rely on.</summary>
 internal sealed class SlowLeaseClockExemption(ITruth truth)
 {
+    private const long StillSlow = long.MaxValue;
+
     // By site name: until when a clock of that site was slow.
     private readonly Dictionary<string, long> _slowUntil = [];
 
@@ -16,8 +18,8 @@ internal sealed class SlowLeaseClockExemption(ITruth truth)
     public void Observe(IServiceTruth site)
     {
         var name = site.Cluster.Name;
-        if (site.Tickets?.IsAnyClockSlow == true) _slowUntil[name] = long.MaxValue;
-        else if (_slowUntil.GetValueOrDefault(name) == long.MaxValue) _slowUntil[name] = truth.Now;
+        if (site.Tickets?.IsAnyClockSlow == true) _slowUntil[name] = StillSlow;
+        else if (_slowUntil.GetValueOrDefault(name) == StillSlow) _slowUntil[name] = truth.Now;
     }
 
     public bool Covers(IServiceTruth site, ArbitratedTicket ticket) =>

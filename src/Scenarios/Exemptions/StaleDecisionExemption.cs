@@ -37,8 +37,10 @@ internal static class StaleDecisionExemption
     /// </summary>
     public static bool MayPrecede(IServiceTruth truth, IssuedOrder order, Prohibition prohibition)
     {
-        if (order.View.CompareTo(prohibition.View) is not 0 and var sign) return sign < 0;
+        var viewOrder = order.View.CompareTo(prohibition.View);
+        if (viewOrder != 0) return viewOrder < 0;
         var decidedAfter = order.At - 2 * truth.Cluster.Timing.Token.Ticks;
-        return !(prohibition.Since < decidedAfter && truth.SoundSince(order.From) < decidedAfter);
+        var isCertainlyLater = prohibition.Since < decidedAfter && truth.SoundSince(order.From) < decidedAfter;
+        return !isCertainlyLater;
     }
 }

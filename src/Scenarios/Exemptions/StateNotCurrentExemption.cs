@@ -43,6 +43,7 @@ internal static class StateNotCurrentExemption
         var truth = recovery.Truth;
         var peer = truth.Cluster.MemberNodes - recovery.Core;
         if (!HolderExemptions.IsUnfencedPair(truth.Cluster) || peer.Count != 1) return false;
+        // Look for an instance that has started since a token before the loss. A negative end means that it still runs.
         return !recovery.IsConfirmedByOperator(peer.Lowest) && truth.TroubledSince(peer.Lowest) is { } lost
             && truth.Resource(group.Members[^1].Index).Intervals.Any(
                 each => each.Node == node && each.Until < 0 && each.From >= (lost - truth.Cluster.Timing.Token).Ticks);

@@ -21,9 +21,15 @@ internal static class UnnoticedDeathExemption
     /// Returns whether a resource of the group may be dead but believed to be running, because its node is configured
     /// not to monitor it or to ignore its failures.
     /// </summary>
-    private static bool MayPassForRunning(ITruth truth, ResourceGroup group) => group.Members.Any(resource =>
-        truth.Resource(resource.Index) is { IsDisturbed: true } real
-        && ((!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn))
-            || !real.Unnoticed.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true).IsEmpty
-            || (resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0)));
+    private static bool MayPassForRunning(ITruth truth, ResourceGroup group) =>
+        group.Members.Any(resource => MayBeDeadUnnoticed(truth, resource));
+
+    private static bool MayBeDeadUnnoticed(ITruth truth, Resource resource)
+    {
+        if (truth.Resource(resource.Index) is not { IsDisturbed: true } real) return false;
+        if (!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn)) return true;
+        var underMaintenance = real.Unnoticed.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+        if (!underMaintenance.IsEmpty) return true;
+        return resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0;
+    }
 }

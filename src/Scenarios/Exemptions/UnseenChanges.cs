@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Tracks until when the real state of each instance differed from the state that the cluster's own actions had
-/// produced, so that a coordinator may not have known it.
+/// produced, so that a coordinator may not have known it. An action whose order has the time zero was not ordered by a coordinator.
 /// </summary>
 internal sealed class UnseenChanges(IServiceTruth truth)
 {
@@ -19,20 +19,29 @@ internal sealed class UnseenChanges(IServiceTruth truth)
     public NodeSet Before(IssuedOrder order, int resource)
     {
         // A lost node is detected within a token plus a consensus, and a slow disk may delay an action for two tokens.
-        var since = (order.At > 0
-            ? order.At : truth.Now) - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
-        return _known[resource].Differing | truth.Nodes.Where(
-            node => _until.TryGetValue((resource, node), out var until)
-            && (until >= since || !(truth.FaultlessSince(node) < since && truth.SoundSince(order.From) < since)
-                && truth.Exemptions.Settling.IsRecent(until)));
+        var orderedAt = order.At > 0 ? order.At : truth.Now;
+        var since = orderedAt - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        return _known[resource].Differing | truth.Nodes.Where(MayHaveDiffered);
+
+        bool MayHaveDiffered(NodeId node)
+        {
+            if (!_until.TryGetValue((resource, node), out var until)) return false;
+            if (until >= since) return true;
+            // An older difference counts only if a fault may have delayed its report.
+            var wereBothHealthy = truth.FaultlessSince(node) < since && truth.SoundSince(order.From) < since;
+            return !wereBothHealthy && truth.Exemptions.Settling.IsRecent(until);
+        }
     }
 
     /// <summary>Whether an instance that runs may have counted as stopped or unpromoted.</summary>
-    public bool IsHidden(IssuedOrder order, int resource, NodeId node) =>
-        (truth.Resource(resource).Unnoticed | truth.Promotion(resource).Unnoticed).Contains(node)
-        || (order.At > 0 && truth.Resource(resource).IsDisturbed && Before(order, resource).Contains(node))
-        || (order.At == 0 && _known[resource].Arriving.Contains(node))
-        || (order.At > 0 && !truth.ActiveOn(resource).Contains(node));
+    public bool IsHidden(IssuedOrder order, int resource, NodeId node)
+    {
+        var unnoticed = truth.Resource(resource).Unnoticed | truth.Promotion(resource).Unnoticed;
+        if (unnoticed.Contains(node)) return true;
+        if (order.At <= 0) return order.At == 0 && _known[resource].Arriving.Contains(node);
+        return (truth.Resource(resource).IsDisturbed && Before(order, resource).Contains(node))
+            || !truth.ActiveOn(resource).Contains(node);
+    }
 
     public void Check()
     {
@@ -60,6 +69,7 @@ internal sealed class UnseenChanges(IServiceTruth truth)
     }
 
     /// <summary>What is tracked for one resource, as sets of nodes.</summary>
+    /// <param name="Differing">The nodes on which the real state differs now from what the cluster has produced.</param>
     /// <param name="Ending">The nodes on which the last ordered action was a stop or a demotion.</param>
     /// <param name="Arriving">The targets of a live migration on which no further action has followed.</param>
     private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet Ending, NodeSet Differing, NodeSet Arriving);

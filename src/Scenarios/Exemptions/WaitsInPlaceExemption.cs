@@ -24,10 +24,17 @@ internal static class WaitsInPlaceExemption
     {
         var truth = recovery.Truth;
         if (!KeepsFirstChoice(truth, group)) return NodeSet.Empty;
-        return nodes.Where(node => !recovery.Runnable.HasRoom(node, group, each =>
-            truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive)));
+        return nodes.Where(node => !recovery.Runnable.HasRoom(node, group, each => MayUseCapacity(truth, each, node)));
     }
 
+    /// <summary>Returns whether the resource runs on the node, or has an instance that does not run and may wait there.</summary>
+    private static bool MayUseCapacity(ITruth truth, Resource resource, NodeId node)
+    {
+        var active = truth.ActiveOn(resource.Index);
+        return active.Contains(node) || active.Count < resource.MaxActive;
+    }
+
+    /// <summary>Returns whether the group is, or is tied to, an instance of a globally unique clone.</summary>
     private static bool KeepsFirstChoice(ITruth truth, ResourceGroup group) =>
         TiedGroups.Of(group, truth.Cluster).Exists(each => each.Instance is not null);
 

@@ -9,6 +9,9 @@ internal sealed class ExpectationsReader(
     /// </summary>
     public const string DefaultWord = "default";
 
+    /// <summary>The step index of a claim or window edge that refers to no step.</summary>
+    private const int NoStep = -1;
+
     private static readonly string[] Later = ["virtual-synchrony", "total-order", "config-agreement"];
 
     private readonly List<Claim> _claims = [];
@@ -116,7 +119,7 @@ internal sealed class ExpectationsReader(
 
     private Claim? ReadTimed(MappingReader reader, string id, Condition? that, int line)
     {
-        var after = reader.Get("after") is { } node ? context.Step(node, "'after'") : -1;
+        var after = reader.Get("after") is { } node ? context.Step(node, "'after'") : NoStep;
         var within = ReadWithin(reader, id, "eventually");
         var hold = context.Values.Time(reader.Get("hold"), "'hold'", TimeSpan.Zero, zeroAllowed: true);
         RefuseKeys(
@@ -129,7 +132,7 @@ internal sealed class ExpectationsReader(
 
     private Claim? ReadRecovery(MappingReader reader, string id, Condition? that, int line)
     {
-        var after = reader.Get("after") is { } node ? context.Step(node, "'after'") : -1;
+        var after = reader.Get("after") is { } node ? context.Step(node, "'after'") : NoStep;
         var within = ReadWithin(reader, id, "recovers");
         var window = Window.Whole with { Until = ReadEdge(reader.Get("until"), "'until'") };
         RefuseKeys(
@@ -182,22 +185,24 @@ internal sealed class ExpectationsReader(
         var window = new Window(
             ReadEdge(reader.Get("from"), "'from'"),
             ReadEdge(reader.Get("until"), "'until'"),
-            reader.Get("during") is { } during ? context.Step(during, "'during'") : -1,
-            reader.Get("outside") is { } outside ? context.Step(outside, "'outside'") : -1);
+            reader.Get("during") is { } during ? context.Step(during, "'during'") : NoStep,
+            reader.Get("outside") is { } outside ? context.Step(outside, "'outside'") : NoStep);
         RefuseKeys(
             reader, ["after", "within", "hold"],
             "belongs to 'eventually'; here it is from, until, during or outside");
         if (window is { From: { Step: < 0 } from, Until: { Step: < 0 } until } && from.Time >= until.Time)
             context.Error(
                 reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before it begins");
-        return that is null ? null : new Claim(kind, id, that, window, After: -1, TimeSpan.Zero, TimeSpan.Zero, line);
+        if (that is null) return null;
+        return new Claim(kind, id, that, window, After: NoStep, TimeSpan.Zero, TimeSpan.Zero, line);
     }
 
     /// <summary>Reads one end of a claim's window, which is a time or the id of a step.</summary>
     private WindowEdge? ReadEdge(YamlNode? node, string where)
     {
         if (context.Values.Scalar(node, where) is not { } scalar) return null;
-        if (TimeText.Read(scalar.Value, out var time) is null) return new WindowEdge(time, Step: -1);
+        var timeError = TimeText.Read(scalar.Value, out var time);
+        if (timeError is null) return new WindowEdge(time, Step: NoStep);
         return new WindowEdge(TimeSpan.Zero, context.Step(scalar, where));
     }
 }

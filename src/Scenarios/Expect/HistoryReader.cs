@@ -11,6 +11,7 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
         var workload = ReadWorkload(reader.Require("workload"));
         var checkNode = reader.Require("check");
         string[] later = ["sequential", "lock-service", "fair", "total-order", "no-lost-writes"];
+        // Each of these keys has only one valid value, so they are read only to report errors.
         if (!context.Values.RejectUnsupported(checkNode, "a check of histories", later))
             context.Values.Word(checkNode, "'check'", true, ("linearizable", true));
         context.Values.Word(reader.Get("per"), "'per'", true, ("key", true));
@@ -24,6 +25,8 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
             Workload = workload,
         };
     }
+
+    /// <summary>Returns the index of the named workload, or -1 after an error.</summary>
 
     private int ReadWorkload(YamlNode? node)
     {

@@ -23,13 +23,17 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
         foreach (var (key, value) in reader.Mapping.Entries)
         {
             if (StatisticOf(key.Value) is not { } statistic) continue;
+            // Getting a key marks it as known, so that Finish does not report it.
             reader.Get(key.Value);
             if (metric is not null && ReadBound(key.Value, statistic, value, metric) is { } bound) bounds.Add(bound);
         }
 
+        // Make the common statistics known even if they are absent, so that they are suggested for a misspelled key.
         foreach (var known in Statistics) reader.Get(known);
         reader.MarkUnsupported("outside", "during", "from", "until");
-        if (reader.Finish() && metric is not null && bounds.Count == 0 && !context.Values.Diagnostics.HasErrors)
+        var isWellFormed = reader.Finish();
+        var lacksBounds = metric is not null && bounds.Count == 0;
+        if (isWellFormed && lacksBounds && !context.Values.Diagnostics.HasErrors)
             context.Error(
                 reader.Mapping.Place, Codes.MissingKey, "the limit bounds nothing; give it p50, p99, max, min or mean");
         return metric is null ? null : new Limit(metric.Name, bounds, reader.Mapping.Place.Line);
@@ -68,9 +72,7 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
     {
         if (context.Values.Scalar(node, $"'{key}'") is not { } scalar) return null;
         var text = scalar.Value.Trim();
-        var sign = text.StartsWith("<=", StringComparison.Ordinal) || text.StartsWith(">=", StringComparison.Ordinal)
-            ? text[..2]
-            : text.StartsWith('<') || text.StartsWith('>') ? text[..1] : "";
+        var sign = LeadingSign(text);
         if (Comparisons.Read(sign) is not { } comparison)
         {
             context.Error(scalar.Place, Codes.BadNumber, $"'{text}' is not a bound; write it as \"< 30s\" or \"<= 3\"");
@@ -80,6 +82,14 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
         var number = text[sign.Length..].Trim();
         if (ReadNumber(scalar, number, metric) is not { } value) return null;
         return new LimitBound(statistic.Statistic, statistic.Percentile, comparison, value, $"{key} {text}");
+    }
+
+    /// <summary>Returns the comparison sign with which the text begins; empty if there is none.</summary>
+    private static string LeadingSign(string text)
+    {
+        if (text.StartsWith("<=", StringComparison.Ordinal) || text.StartsWith(">=", StringComparison.Ordinal))
+            return text[..2];
+        return text.StartsWith('<') || text.StartsWith('>') ? text[..1] : "";
     }
 
     private long? ReadNumber(YamlScalar scalar, string number, Metric metric)

@@ -50,18 +50,25 @@ internal static class Aliases
     /// Returns the id that a group of the scenario has in that file. For a primitive that has joined a new group, it is
     /// that group's id.
     /// </summary>
-    public static string GroupIn(ClusterConfiguration file, string id) =>
-        file.FindGroupWith(In(file, id)) is >= 0 and var index ? file.Groups[index].Id : id;
+    public static string GroupIn(ClusterConfiguration file, string id)
+    {
+        var index = file.FindGroupWith(In(file, id));
+        return index >= 0 ? file.Groups[index].Id : id;
+    }
 
     /// <summary>Returns why this kind of change cannot be applied to the group; null if it can.</summary>
-    public static string? Objection(AliasKind kind, ResourceGroup group, ClusterConfiguration cluster) =>
-        group.Instance is not null || group.Members.Any(each => each.IsDatabase || each.Watch.TakesReports
-            || each.Watch.IsPassive || each.Parameters.Any(parameter => parameter.Key == "rep_mode"))
-            ? "takes no unique clone, no replicated database, and nothing that a 'watch' follows"
-        : kind == AliasKind.Replace && group.Id == group.Members[0].Id ? "needs a group"
-        : IdsOf(kind, group).Values.FirstOrDefault(id => cluster.FindGroupWith(id) >= 0) is { } taken
-            ? $"needs the id '{taken}', which the cluster has already"
-        : null;
+    public static string? Objection(AliasKind kind, ResourceGroup group, ClusterConfiguration cluster)
+    {
+        if (group.Instance is not null || group.Members.Any(CannotBeRenamed))
+            return "takes no unique clone, no replicated database, and nothing that a 'watch' follows";
+        if (kind == AliasKind.Replace && group.Id == group.Members[0].Id) return "needs a group";
+        var usedId = IdsOf(kind, group).Values.FirstOrDefault(id => cluster.FindGroupWith(id) >= 0);
+        return usedId is null ? null : $"needs the id '{usedId}', which the cluster has already";
+    }
+
+    private static bool CannotBeRenamed(Resource resource) =>
+        resource.IsDatabase || resource.Watch.TakesReports || resource.Watch.IsPassive
+        || resource.Parameters.Any(parameter => parameter.Key == "rep_mode");
 
     public static ClusterConfiguration Apply(AliasKind kind, ResourceGroup group, ClusterConfiguration file)
     {
@@ -106,6 +113,7 @@ internal static class Aliases
             : member with { Id = Of(member.Id), Agent = member.Agent + (kind == AliasKind.Replace ? Replaced : "") };
     }
 
+    /// <summary>Returns the new id for each original id that this kind of change affects.</summary>
     private static Dictionary<string, string> IdsOf(AliasKind kind, ResourceGroup group) => kind switch
     {
         AliasKind.Rename =>

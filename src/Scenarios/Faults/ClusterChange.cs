@@ -10,8 +10,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record ClusterChange
 {
+    /// <summary>The group that the file lacks; null for none.</summary>
     public int? Removed { get; init; }
 
+    /// <summary>A group that gets the score INFINITY on a node, unless it is banned from that node.</summary>
     public (int Group, NodeId Node)? Preferred { get; init; }
 
     /// <summary>Whether resources and fence devices are listed in reverse order, which changes their indexes.</summary>
@@ -47,6 +49,7 @@ public sealed record ClusterChange
 
     internal IReadOnlyList<GroupChange> Groups { get; init; } = [];
 
+    /// <summary>A group whose ids change, and the way in which they do.</summary>
     internal (AliasKind Kind, int Group)? Alias { get; init; }
 
     /// <summary>The nodes that the file lacks.</summary>
@@ -64,6 +67,7 @@ public sealed record ClusterChange
     internal static ClusterConfiguration Without(NodeSet absent, ClusterConfiguration cluster)
     {
         if (absent.IsEmpty) return cluster;
+        // Blanks the entries of absent nodes in a list by node index, and drops those at its end.
         T[] ByNode<T>(IEnumerable<T> values, T none) =>
         [
             .. values.Take((cluster.AllNodes - absent).IndexLimit)
@@ -103,6 +107,7 @@ public sealed record ClusterChange
             Quorum = QuorumOf(cluster),
             ArbitratedTickets = Tickets ?? cluster.ArbitratedTickets,
             Nodes = NodesOf(cluster),
+            // The consensus timeout keeps its default ratio of 1.2 tokens.
             Timing = Token == default
                 ? cluster.Timing
                 : cluster.Timing with { Token = Token, Consensus = new TimeSpan(Token.Ticks / 5 * 6) },
@@ -128,7 +133,8 @@ public sealed record ClusterChange
     {
         var given = Quorum ?? cluster.Quorum;
         var isPair = IsPair ?? (given.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(one => one == 1));
-        var plain = QuorumOptions.Exactly(isPair, WaitsForAll ?? (isPair == given.TwoNode ? given.Waits : isPair));
+        var waitsForAll = WaitsForAll ?? (isPair == given.TwoNode ? given.Waits : isPair);
+        var plain = QuorumOptions.Exactly(isPair, waitsForAll);
         if (isPair) return plain;
         return plain with
         {
@@ -151,9 +157,14 @@ public sealed record ClusterChange
     private NodeConfiguration[] NodesOf(ClusterConfiguration cluster)
     {
         var nodes = cluster.Nodes.ToArray();
-        var place = 0;
+        var position = 0;
         foreach (var node in Votes.Count > 0 ? cluster.MemberNodes : NodeSet.Empty)
-            nodes[node.Index] = nodes[node.Index] with { Votes = Votes[place++] };
+        {
+            nodes[node.Index] = nodes[node.Index] with { Votes = Votes[position] };
+            position++;
+        }
+
+        // A cluster that becomes a pair loses its zones.
         foreach (var (i, node) in cluster.MemberNodes.Select(each => each.Index).Index())
             if (Zones is not null || IsPair == true)
                 nodes[node] = nodes[node] with { Zone = Zones?.ElementAtOrDefault(i) ?? "" };

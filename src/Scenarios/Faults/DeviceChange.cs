@@ -12,7 +12,7 @@ namespace Ocf.Scenarios;
 /// <param name="Timeout">The new timeout; zero leaves it unchanged.</param>
 internal sealed record DeviceChange(string Id, NodeSet? Targets, TimeSpan Timeout)
 {
-    /// <returns>Null if the file lacks the device.</returns>
+    /// <summary>Returns the changed device, or null if the change removes it.</summary>
     public FencingDevice? AppliedTo(FencingDevice device) => Targets is { IsEmpty: true }
         ? null
         : device with { Targets = Targets ?? device.Targets, Timeout = Timeout == default ? device.Timeout : Timeout };

@@ -13,12 +13,17 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     private readonly bool _isEachNodeNeeded =
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);
 
+    // By group: whether the commands so far leave it started and managed.
     private readonly bool[] _isWanted = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
     // The settings whose outcome is unknown, because two opposite commands were in progress at once.
     private readonly HashSet<(OperatorAction Kind, int Subject)> _open = [];
+
+    // By group: the nodes from which it may be banned, and those from which it certainly is.
     private readonly NodeSet[] _banned = new NodeSet[cluster.Groups.Count];
     private readonly NodeSet[] _surelyBanned = new NodeSet[cluster.Groups.Count];
+
+    // By attribute or ticket: how many changes have been requested.
     private readonly Dictionary<string, int> _attributeChanges = [];
     private readonly List<(int Group, Func<bool> IsPending)> _enables = [];
     private OperatorState _state = OperatorState.Initial;
@@ -36,6 +41,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         return (kind.Undoes, kind.Subject == OperatorSubject.Node ? node.Index : subject);
     }
 
+    /// <summary>Records a command. Its subject is the index of a group, unless the command is about the node.</summary>
     /// <param name="overtakes">
     /// Whether an earlier command about the same setting, sent through another node, is still unanswered, so that
     /// either may take effect last.
@@ -80,10 +86,15 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// cases. Each half of a two-node cluster may act alone, without knowing the other's commands. And an unanswered
     /// command may be lost with its node, which with clones is visible on every single node.
     /// </summary>
-    public bool MayBeStandby(NodeId node) =>
-        (_state.Emptied | _state.Maintenance).Contains(node) || _open.Contains((OperatorAction.Standby, node.Index))
-        || _open.Contains((OperatorAction.Maintenance, node.Index)) || _open.Contains((OperatorAction.Lock, node.Index))
-        || ((cluster.Quorum.TwoNode || _isEachNodeNeeded) && _everStandby.Contains(node));
+    public bool MayBeStandby(NodeId node)
+    {
+        if ((_state.Emptied | _state.Maintenance).Contains(node) || HasSettingInDoubt(node)) return true;
+        return (cluster.Quorum.TwoNode || _isEachNodeNeeded) && _everStandby.Contains(node);
+    }
+
+    private bool HasSettingInDoubt(NodeId node) =>
+        _open.Contains((OperatorAction.Standby, node.Index)) || _open.Contains((OperatorAction.Maintenance, node.Index))
+        || _open.Contains((OperatorAction.Lock, node.Index));
 
     public bool IsWanted(int group) => _isWanted[group]
         && !_open.Contains((OperatorAction.Disable, group)) && !_open.Contains((OperatorAction.Unmanage, group));
@@ -104,7 +115,8 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// </summary>
     public Func<bool> NoteChangeOf(string key)
     {
-        var number = _attributeChanges[key] = _attributeChanges.GetValueOrDefault(key) + 1;
+        var number = _attributeChanges.GetValueOrDefault(key) + 1;
+        _attributeChanges[key] = number;
         return () => _attributeChanges[key] == number;
     }
 }

@@ -77,9 +77,11 @@ public static class GroupHistoryReader
         var ordered = new List<GroupEntry>();
         Queue<GroupEntry>[] processes =
             [.. entries.GroupBy(entry => entry.Process).Select(lines => new Queue<GroupEntry>(lines))];
-        for (var before = -1; ordered.Count > before;)
+        // Go round the processes, taking from each the entries that are ready, until a round adds nothing.
+        var countBefore = -1;
+        while (ordered.Count > countBefore)
         {
-            before = ordered.Count;
+            countBefore = ordered.Count;
             foreach (var lines in processes)
             {
                 while (lines.TryPeek(out var next))

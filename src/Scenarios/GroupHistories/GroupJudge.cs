@@ -40,7 +40,10 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     public void Add(GroupEntry entry)
     {
         if (!_processes.TryGetValue(entry.Process, out var process))
-            _processes.Add(entry.Process, process = new SeenProcess(entry.Process, _processes.Count));
+        {
+            process = new SeenProcess(entry.Process, _processes.Count);
+            _processes.Add(entry.Process, process);
+        }
         switch (entry)
         {
             case GroupViewEntry viewEntry:
@@ -73,8 +76,14 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     private void OnView(SeenProcess process, GroupViewEntry entry)
     {
         if (!_views.TryGetValue(entry.View, out var view))
-            _views.Add(entry.View, view = new SeenView(entry.View, entry.Members));
+        {
+            view = new SeenView(entry.View, entry.Members);
+            _views.Add(entry.View, view);
+        }
+
         Blame(entry.Line, rule => rule.OnView(process, view, entry));
+
+        // The process has now left every earlier view that lists it, even one that it never installed.
         foreach (var last in _views.Values)
         {
             if (last == view || last.Number > view.Number || last.Passed.Contains(process)) continue;
@@ -105,7 +114,12 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         if (message.View is null) view.Messages.Add(message);
         process.Deliver(message);
         message.View?.Receivers.Add(process);
-        if (message.Level >= GroupLevel.Agreed && process.Place++ == view.Order.Count) view.Order.Add(message);
+        if (message.Level >= GroupLevel.Agreed)
+        {
+            // The first process to reach a position defines the agreed order there.
+            if (process.Place == view.Order.Count) view.Order.Add(message);
+            process.Place++;
+        }
         if (message.Level >= GroupLevel.Safe && !process.IsEnding) view.Safe.Add(message);
     }
 

@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>The state that <c>GroupJudge</c> tracks for one process.</summary>
 internal sealed class SeenProcess(string name, int index)
 {
+    // For each sender, the last message that this process knows of, directly or through other messages.
     private readonly VectorClock _past = new();
 
     /// <summary>The zero-based position of the process, in order of first appearance in the history.</summary>

@@ -44,8 +44,10 @@ internal static class ViewRules
             foreach (var (other, last, theirs) in view.Arrivals)
             {
                 var isTogether = last is not null && last == process.View;
-                if ((together?.Contains($"{other}") ?? isTogether) != isTogether
-                    || (theirs?.Contains($"{process}") ?? isTogether) != isTogether)
+                // A process that was given no transitional set cannot be wrong about it.
+                var isProcessWrong = together is not null && together.Contains($"{other}") != isTogether;
+                var isOtherWrong = theirs is not null && theirs.Contains($"{process}") != isTogether;
+                if (isProcessWrong || isOtherWrong)
                     return $"{process} and {other} come to {view} from "
                         + $"{(isTogether ? "the same view" : "different views")}, and one of them is told otherwise";
             }

@@ -33,7 +33,7 @@ internal sealed class ConfigurationSet
     private static bool Place(UInt128[] slots, UInt128 number)
     {
         var mask = slots.Length - 1;
-        for (var i = (int)(number & (uint)mask); ; i = i + 1 & mask)
+        for (var i = (int)(number & (uint)mask); ; i = (i + 1) & mask)
         {
             if (slots[i] == number) return false;
             if (slots[i] != UInt128.Zero) continue;

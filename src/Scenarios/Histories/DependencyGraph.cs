@@ -12,7 +12,11 @@ internal sealed class DependencyGraph
     {
         foreach (var dependency in dependencies)
         {
-            if (!_after.TryGetValue(dependency.Before, out var edges)) _after.Add(dependency.Before, edges = []);
+            if (!_after.TryGetValue(dependency.Before, out var edges))
+            {
+                edges = [];
+                _after.Add(dependency.Before, edges);
+            }
             edges.Add(dependency);
         }
     }
@@ -30,8 +34,11 @@ internal sealed class DependencyGraph
         {
             left.Remove(first);
             foreach (var edge in _after[first])
-                if (left.TryGetValue(edge.After, out var count) && (left[edge.After] = count - 1) == 0)
-                    free.Enqueue(edge.After);
+            {
+                if (!left.TryGetValue(edge.After, out var count)) continue;
+                left[edge.After] = count - 1;
+                if (count == 1) free.Enqueue(edge.After);
+            }
         }
 
         return left.Keys.Order(StringComparer.Ordinal).Select(FindShortest).OfType<IReadOnlyList<Dependency>>()

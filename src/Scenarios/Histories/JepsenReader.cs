@@ -85,6 +85,7 @@ public static class JepsenReader
         return key is HistoryValue.Text text ? text.Value : key.ToString();
     }
 
+    /// <summary>Converts a JSON value. Returns an error message, or null on success.</summary>
     private static string? ReadValue(JsonElement element, out HistoryValue value)
     {
         value = HistoryValue.None;

@@ -7,6 +7,9 @@ internal static class JepsenWords
 
     public static string Of(EntryType type) => Types[(int)type];
 
-    public static EntryType? TypeOf(string? word) =>
-        Array.IndexOf(Types, word) is >= 0 and var index ? (EntryType)index : null;
+    public static EntryType? TypeOf(string? word)
+    {
+        var index = Array.IndexOf(Types, word);
+        return index >= 0 ? (EntryType)index : null;
+    }
 }

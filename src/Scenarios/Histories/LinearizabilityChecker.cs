@@ -14,7 +14,11 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         var parts = new SortedDictionary<string, List<HistoryOperation>>(StringComparer.Ordinal);
         foreach (var operation in history.Operations)
         {
-            if (!parts.TryGetValue(operation.Key, out var part)) parts.Add(operation.Key, part = []);
+            if (!parts.TryGetValue(operation.Key, out var part))
+            {
+                part = [];
+                parts.Add(operation.Key, part);
+            }
             if (!operation.HasFailed) part.Add(operation);
         }
 
@@ -34,7 +38,7 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
     }
 
     /// <summary>
-    /// Builds the finding for a failed check. The operations that completed before the misfit can be linearized, so a
+    /// Builds the finding for a failed check. The misfit is the first operation that fits into no order. The operations that completed before it can be linearized, so a
     /// second search finds such an order, and the finding reports it with the resulting state.
     /// </summary>
     private HistoryFinding Explain(

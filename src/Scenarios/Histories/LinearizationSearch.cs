@@ -28,10 +28,15 @@ internal sealed class LinearizationSearch
     private readonly int[] _next;
     private readonly int[] _previous;
 
+    // The invocations linearized so far, each with the model's state before it.
     private readonly Stack<(int Place, int State)> _path = new();
     private readonly int[] _placeOfCompletion;
+
+    // How many completions are still in the list. The search has succeeded when none is.
     private int _open;
     private int _state;
+
+    // The XOR of the hashes of the linearized operations.
     private UInt128 _done;
     private long _steps;
 
@@ -95,17 +100,20 @@ internal sealed class LinearizationSearch
                 continue;
             }
 
-            if (++_steps > _bound.Steps || _tried.Count >= _bound.Configurations) return Verdict.Undecided;
+            _steps++;
+            if (_steps > _bound.Steps || _tried.Count >= _bound.Configurations) return Verdict.Undecided;
             place = TryNext(place) ? _next[End] : _next[place];
         }
 
         return Verdict.Held;
     }
 
+    /// <summary>Linearizes the invocation next, unless the model forbids it or the resulting configuration was visited.</summary>
     private bool TryNext(int place)
     {
         var operation = _operation[place];
         if (!_model.TryApply(_state, operation, out var next)) return false;
+        // Operations are hashed as even numbers and states as odd ones, so that they cannot cancel each other.
         var done = _done ^ Hash(2 * (ulong)operation);
         if (!_tried.Add(done ^ Hash(2 * (ulong)next + 1))) return false;
         _path.Push((place, _state));
@@ -118,6 +126,7 @@ internal sealed class LinearizationSearch
         return true;
     }
 
+    /// <summary>Undoes the last choice, and returns the position of the next candidate.</summary>
     private int GoBack()
     {
         (var place, _state) = _path.Pop();
@@ -164,6 +173,7 @@ internal sealed class LinearizationSearch
     /// <summary>Hashes a number to 128 well-mixed bits. The result is the same on every machine.</summary>
     private static UInt128 Hash(ulong number) => new(Mix(2 * number), Mix(2 * number + 1));
 
+    /// <summary>The mixing function of SplitMix64.</summary>
     private static ulong Mix(ulong number)
     {
         unchecked

@@ -9,12 +9,17 @@ public sealed class RegisterModel : ISequentialModel
     private const int Any = -1;
     private const int Unchanged = -1;
 
+    // The distinct values. A state of the model is an index into this list.
     private readonly List<string> _values = [];
 
     // Looked up, never enumerated.
     private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
+
+    // By operation: the value that the register must hold before it (or Any), and holds after it (or Unchanged).
     private readonly int[] _needs;
     private readonly int[] _leaves;
+
+    // By value: whether some operation requires it.
     private readonly bool[] _isAskedFor;
 
     private RegisterModel(IReadOnlyList<HistoryOperation> operations)

@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 internal sealed class ComponentStory(
     IFacts facts, IReadOnlyList<Telling> tellings, Action<NodeId?, Happening> report)
 {
+    // By watched value and node: the number that was last seen.
     private readonly long[][] _last = [.. tellings.Select(_ => new long[NodeSet.Capacity])];
 
     /// <summary>Reports each watched value that has changed. Called after a change in the cluster.</summary>

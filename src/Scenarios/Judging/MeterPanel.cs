@@ -4,6 +4,8 @@ namespace Ocf.Scenarios;
 public sealed class MeterPanel
 {
     private readonly (string Name, IMeter Meter)[] _meters;
+
+    // The meters that sample during the run. The others measure only at its end.
     private readonly IMeter[] _checking;
 
     public MeterPanel(ITruth truth, Testbed testbed)

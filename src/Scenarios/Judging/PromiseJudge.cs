@@ -16,12 +16,20 @@ public sealed class PromiseJudge
     private readonly Testbed _testbed;
     private readonly Expectations _expect;
     private readonly Action<string> _report;
+
+    // A checker is enabled if the scenario expects its invariant. The others only keep the run going until they are satisfied.
     private readonly List<(Promise Invariant, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
+
+    // The exemptions in force for undetectable faults, each with the time of its last fault.
     private readonly List<(Excuse Excuse, long Since)> _excuses = [];
+
+    // By invariant id: the name of the undetectable fault's exemption that has covered its violation.
     private readonly Dictionary<string, string> _excusedBy = [];
     private readonly ExemptionLog _exemptions;
     private bool _areFaultsOver;
+
+    // Describes the step that the run's time limit has cut short, if any.
     private string? _unfinished;
 
     // Since the last fault: the nodes whose boot is awaited, the nodes that have booted, and when the last boot ended.
@@ -67,10 +75,12 @@ public sealed class PromiseJudge
             }
     }
 
+    /// <summary>Runs the checkers that depend on the changed aspects of the cluster.</summary>
     public void Look(Aspect changed)
     {
         _exemptions.Check(_truth, changed);
         _truth.Availability.Observe(_truth, changed);
+        // The exemption for an undetectable fault ends once all nodes have settled after it, unless data was damaged.
         for (var i = _excuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
             if (_excuses[i].Since < _exemptions.Settling.WholeHorizon
                 && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
@@ -113,6 +123,7 @@ public sealed class PromiseJudge
         }
 
         var isComplete = true;
+        // These checks are repeated, so the exemptions that they use are not counted yet.
         _exemptions.IsProvisional = true;
         foreach (var (invariant, checker, isOn) in _checkers)
         {
@@ -222,7 +233,8 @@ public sealed class PromiseJudge
         var missing = violation is null && (isCutShort || _areFaultsOver) ? MissingAtEnd(invariant, checker) : null;
         var isPending = isCutShort && missing is not null;
         var exemptions = _exemptions.GrantedTo(invariant.Id, invariant.Exemptions);
-        if ((isPending ? ExcuseOf(invariant) : _excusedBy.GetValueOrDefault(invariant.Id)) is { } excuse)
+        var excuse = isPending ? ExcuseOf(invariant) : _excusedBy.GetValueOrDefault(invariant.Id);
+        if (excuse is not null)
         {
             exemptions = exemptions.Append(excuse);
             isPending = false;

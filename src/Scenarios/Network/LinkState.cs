@@ -83,13 +83,22 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
         var onAll = _losses.Aggregate(Both);
         IsHealthy = onAll == Probability.Never && _faults.TrueForAll(fault => fault.OfOneNetwork is not null);
         CommonLoss = Quality.Loss;
-        if (onAll == Probability.Always) IsCut = IsCutUntilRepaired = true;
-        else if (onAll != Probability.Never) Quality = Quality with { Loss = Either(CommonLoss, onAll) };
+        if (onAll == Probability.Always)
+        {
+            IsCut = true;
+            IsCutUntilRepaired = true;
+        }
+        else if (onAll != Probability.Never)
+        {
+            Quality = Quality with { Loss = Either(CommonLoss, onAll) };
+        }
     }
 
+    /// <summary>Returns the probability that two independent events both occur.</summary>
     private static Probability Both(Probability one, Probability other) =>
         new((int)((long)one.PerMillion * other.PerMillion / Probability.Always.PerMillion));
 
+    /// <summary>Returns the probability that at least one of two independent events occurs.</summary>
     private static Probability Either(Probability one, Probability other) =>
         new(one.PerMillion + other.PerMillion - Both(one, other).PerMillion);
 }

@@ -16,11 +16,12 @@ public sealed record NetworkModel(LinkQuality Default, IReadOnlyList<LinkRule> L
     {
         var quality = Default;
         foreach (var rule in Links)
-            if ((Names(rule.From, from) && Names(rule.To, to))
-                || (rule.BothWays && Names(rule.From, to) && Names(rule.To, from)))
+            if (Covers(rule, from, to) || (rule.BothWays && Covers(rule, to, from)))
                 quality = quality.With(rule.Change);
         return quality;
     }
+
+    private static bool Covers(LinkRule rule, NodeId from, NodeId to) => Names(rule.From, from) && Names(rule.To, to);
 
     private static bool Names(NodeSelector selector, NodeId node)
     {

@@ -7,6 +7,7 @@ internal sealed class StepState(Step step, RandomSource random)
 
     public RandomSource RandomSource { get; } = random;
 
+    /// <summary>Whether the previous step has activated this step's trigger.</summary>
     public bool IsArmed { get; set; }
 
     /// <summary>How often the step was due, including repetitions that were skipped by chance.</summary>

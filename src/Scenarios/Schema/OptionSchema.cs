@@ -15,6 +15,7 @@ internal static class OptionSchema
         Write(resource, ResourceOptions.Process);
         Write(resource, ResourceOptions.Watch);
         var meta = Write(resource, ResourceOptions.Group);
+        // The options of a group's members are already listed among the group's, so only their descriptions are added.
         foreach (var option in ResourceOptions.Member.Options)
         {
             var shared = meta[option.Name] ?? throw new InvariantViolation($"a group has no '{option.Name}'");

@@ -34,6 +34,7 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
         }
 
         page.Append("\n## Values\n\n| value | is | meaning |\n|---|---|---|\n");
+        // The kinds of fault have a section of their own on the page.
         foreach (var (name, value) in values)
             if (name != "faultKind")
                 Row($"<a id=\"{name.ToLowerInvariant()}\"></a>{name}", value.Kind, value.Meaning);
@@ -87,6 +88,7 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
                 foreach (var key in properties.EnumerateObject())
                     if (wanted(key.Name))
                         Key(at, owner, inner, key.Name, key.Value);
+            // The schema has two key patterns: the extension keys, and the statistics of a limit.
             if (inner.TryGetProperty("patternProperties", out var patterns))
                 foreach (var pattern in patterns.EnumerateObject())
                     if (pattern.Name == "^x-") Row($"`{at}x-...`", "anything", _words.Meaning(pattern.Value));

@@ -25,6 +25,7 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
         Func<ITruth, IReadOnlyList<long>?> measureForLimits) =>
         new(name, MetricUnit.Microseconds, meaning, truth => new LastCheck(truth, measure, measureForLimits));
 
+    /// <summary>A meter that samples nothing during the run, and measures once at its end.</summary>
     internal sealed class LastCheck(
         ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure,
         Func<ITruth, IReadOnlyList<long>?>? measureForLimits = null) : IMeter

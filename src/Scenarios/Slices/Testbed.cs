@@ -26,6 +26,7 @@ public sealed class Testbed
         Components = [.. slices.Select(slice => slice.Component).OfType<ComponentKind>()];
         Facts = [.. slices.SelectMany(slice => slice.Facts)];
         Metrics = [.. slices.SelectMany(slice => slice.Metrics)];
+        // Ids with two digits sort after those with one, so that S10 follows S9.
         AllPromises = [.. slices.SelectMany(slice => slice.Promises).OrderBy(invariant => invariant.Kind)
             .ThenBy(invariant => invariant.Id.Count(char.IsAsciiDigit) > 1)
             .ThenBy(invariant => invariant.Id, StringComparer.Ordinal)];
@@ -102,13 +103,16 @@ public sealed class Testbed
         List<Promise>? excused = null;
         for (var i = 0; i < Excuses.Count; i++)
         {
-            // Skip exemptions that depend only on the course of the run, because they are not a property of the fault.
             if (!Excuses[i].Fault(fault)) continue;
+            // Skip exemptions that depend only on the course of the run, because they are not a property of the fault.
             if (Excuses[i] is { Where: null, When: not null, IsRepaired: null }) continue;
             if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
             foreach (var invariant in AllPromises)
-                if (Excuses[i].Excuses(invariant) && excused?.Contains(invariant) != true)
-                    (excused ??= []).Add(invariant);
+            {
+                if (!Excuses[i].Excuses(invariant)) continue;
+                excused ??= [];
+                if (!excused.Contains(invariant)) excused.Add(invariant);
+            }
         }
 
         return excused ?? (IReadOnlyList<Promise>)[];

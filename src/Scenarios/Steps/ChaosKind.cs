@@ -33,7 +33,7 @@ public sealed record ChaosKind(
     internal static ChaosKind OfCommand(
         string name, string meaning, ChaosNeeds needs, Func<Verb, bool> isOfKind, Func<ChaosDraw, Verb> make,
         bool isUndone = true) =>
-        new(name, $"{meaning} On request only.", isUndone ? 3 : 1, needs, IsSafe: true, isOfKind,
+        new(name, $"{meaning} On request only.", Weight: isUndone ? 3 : 1, needs, IsSafe: true, isOfKind,
             draw => new(make(draw), isUndone ? draw.Lasts(leastMs: 500, mostMs: 20_000) : null))
         {
             IsOnRequest = true,

@@ -81,6 +81,7 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                 word.Place,
                 Codes.UnknownResource,
                 $"unknown resource '{id}'.{Suggestion.Hint(id, context.Names.Resources, "resources")}");
+        // After an error any resource will do, because the scenario is rejected.
         return new NodeChoice(kind, Nodes: default, resources is { Length: > 0 } ? resources[0] : 0);
     }
 }

@@ -108,8 +108,9 @@ internal sealed class StepReader(ReadContext context)
                 Codes.Contradiction,
                 $"{step.Where} has 'at' and '{(other == afterNode ? "after" : "when")}'; a step begins in one way "
                 + "only");
-        if (atNode is null && afterNode is null && whenNode is null && repeat is not { During: >= 0 }
-            && step.Mapping.Find("during") is null)
+        var hasTriggerKey = atNode is not null || afterNode is not null || whenNode is not null;
+        var repeatsDuringStep = repeat is { During: >= 0 } || step.Mapping.Find("during") is not null;
+        if (!hasTriggerKey && !repeatsDuringStep)
             context.Error(
                 step.Mapping.Place,
                 Codes.NoTrigger,
@@ -158,6 +159,7 @@ internal sealed class StepReader(ReadContext context)
         if (onceNode is not null && step.Mapping.Find("when") is null)
             context.Error(onceNode.Place, Codes.Contradiction, "'once' belongs to 'when'; other steps run once anyway");
         if ((everyNode ?? timesNode ?? duringNode ?? chanceNode ?? onceNode) is null) return null;
-        return new Repeat(every, times ?? (every is null && once ? 1 : null), during, chance, once);
+        int? defaultTimes = every is null && once ? 1 : null;
+        return new Repeat(every, times ?? defaultTimes, during, chance, once);
     }
 }

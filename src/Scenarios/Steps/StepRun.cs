@@ -51,6 +51,7 @@ internal sealed class StepRun(IStage stage, Step step, RandomSource random, Node
         return decision;
     }
 
+    /// <summary>Executes the verb. If it has a duration, undoes it afterwards and only then calls <c>done</c>.</summary>
     public void DoFor(DirectVerb verb, Action done)
     {
         var decision = Decide(verb);
@@ -77,6 +78,7 @@ internal sealed class StepRun(IStage stage, Step step, RandomSource random, Node
         return Do(Decide(verb)) + done;
     }
 
+    /// <summary>Executes the resolved verbs, and returns one delegate that undoes them all.</summary>
     private Action Do(Decision decision)
     {
         Action undo = stage.Changed;

@@ -4,6 +4,7 @@ namespace Ocf.Scenarios;
 /// <param name="isAimed">The step waits for a transition, whose node is <c>$node</c>.</param>
 internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAimed = false)
 {
+    /// <summary>The verbs that belong to the language but are not supported yet.</summary>
     public static readonly string[] Later = ["run", "resume"];
 
     private readonly VerbList _verbs = context.Verbs;
@@ -12,6 +13,7 @@ internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAim
     public (Verb Verb, SpanDistribution? For)? Read(MappingReader step)
     {
         var found = step.Mapping.Entries.Where(entry => _verbs.Find(entry.Key.Value) is not null).ToList();
+        // Getting a key marks it as known, so that it is not reported as unknown, and can be suggested for a typo.
         foreach (var verb in _verbs.Kinds) step.Get(verb.Name);
         if (found.Count > 1)
             context.Error(

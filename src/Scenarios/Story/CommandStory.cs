@@ -26,12 +26,13 @@ internal static class CommandStory
     /// <param name="shortfall">
     /// What differs from the command's intent, although the cluster has done all that it can.
     /// </param>
-    public static Told? Of(string command, OperatorOutcome outcome, string why, bool wasSoAlready, string? shortfall) =>
-        outcome == OperatorOutcome.Unknown ? InDoubt(command, why)
-        : outcome != OperatorOutcome.Done ? NoEffect(command, why)
-        : wasSoAlready ? NoEffect(command, "it was so already")
-        : shortfall is null ? null
-        : new Told("no-effect", $"'{command}' is done, but {shortfall}");
+    public static Told? Of(string command, OperatorOutcome outcome, string why, bool wasSoAlready, string? shortfall)
+    {
+        if (outcome == OperatorOutcome.Unknown) return InDoubt(command, why);
+        if (outcome != OperatorOutcome.Done) return NoEffect(command, why);
+        if (wasSoAlready) return NoEffect(command, "it was so already");
+        return shortfall is null ? null : new Told("no-effect", $"'{command}' is done, but {shortfall}");
+    }
 
     /// <summary>Formats a command as an operator would type it, such as <c>move vip bob</c>.</summary>
     public static string TextOf(OperatorCommand command, ClusterConfiguration cluster)

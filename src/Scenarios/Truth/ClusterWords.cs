@@ -13,7 +13,8 @@ public static class ClusterWords
         var left = nodes.Count;
         foreach (var node in nodes)
         {
-            names += (names == "" ? "" : left == 1 ? " and " : ", ") + cluster.NameOf(node);
+            if (names != "") names += left == 1 ? " and " : ", ";
+            names += cluster.NameOf(node);
             left--;
         }
 

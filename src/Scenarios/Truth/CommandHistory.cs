@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Tracks the operator commands and configuration edits that justify stopping a group or moving it back. A lasting
 /// command, such as a standby, counts while it is in force. After that it counts like any other command, until the
-/// cluster has settled.
+/// cluster has settled. In each <c>RecentNodes</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c> also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
 /// </summary>
 internal sealed class CommandHistory(Settling settling)
 {
@@ -24,7 +24,11 @@ internal sealed class CommandHistory(Settling settling)
     private readonly RecentNodes _leaving = new(settling);
     private readonly RecentNodes _maintained = new(settling);
     private readonly RecentNodes _freed = new(settling);
+
+    // The pending leaves, each with the incarnation that was asked to leave.
     private readonly List<(NodeId Node, int Incarnation)> _leaves = [];
+
+    // The moves and bans that have yet to expire, each with its expiry date.
     private readonly List<(int Group, long Until)> _lifetimes = [];
     private readonly HashSet<int> _unmanaged = [];
 
@@ -57,6 +61,7 @@ internal sealed class CommandHistory(Settling settling)
     /// <summary>The nodes from which all groups are to move.</summary>
     public NodeSet Emptied => _standby.Nodes | _locked.Nodes | _full.Nodes | _leaving.Nodes | _draining.Nodes;
 
+    /// <summary>Returns the nodes from which a current or recent command or edit may move the group.</summary>
     public NodeSet Off(int group)
     {
         var known = Of(group);
@@ -111,6 +116,7 @@ internal sealed class CommandHistory(Settling settling)
                 break;
             case OperatorAction.Ban:
                 known.Banned.Set(known.Banned.InForce + node);
+                // A ban with a lifetime is not kept in force. It counts only as a recent command.
                 if (until != 0) known.Banned.Set(known.Banned.InForce - node);
                 break;
             case OperatorAction.Move:
@@ -198,6 +204,7 @@ internal sealed class CommandHistory(Settling settling)
         return _groups[group];
     }
 
+    /// <summary>For each kind of command about one group, the nodes that it makes the group leave.</summary>
     private sealed class GroupCommands(Settling settling)
     {
         public RecentNodes Disabled { get; } = new(settling);

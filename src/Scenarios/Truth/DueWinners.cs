@@ -26,8 +26,12 @@ internal sealed class DueWinners(ITruth truth)
 
     // For each node, the disk that it had when it was last in a settled view.
     private readonly int?[] _settledDisks = new int?[truth.Cluster.Nodes.Count];
+
+    // The current quorate view, if no fault affects it ("calm"). It settles once it has stayed calm for long enough.
     private (View View, long Since)? _calm;
     private (View View, long Since)? _settled;
+
+    // The revision of the cluster file at the last check.
     private ulong _revision;
 
     // How many votes the witness had given when the cluster was last reinstalled; null if it never was.
@@ -69,8 +73,7 @@ internal sealed class DueWinners(ITruth truth)
         if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);
         if (_settled is not null && IsReinstalled()) ResetAfterReinstall();
         foreach (var node in Members)
-            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && !(view.Id.Packed < _settled?.View.Id.Packed)
-                && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes))
+            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && IsNewView(view))
                 _views.Add(view);
         HasLostWriteQuorum |= _previousGrants is not null || _views.Exists(IsLost);
 
@@ -100,6 +103,10 @@ internal sealed class DueWinners(ITruth truth)
     private static TimeSpan SettlingTime(ClusterConfiguration file) =>
         LinkRecovery * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
         + (file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
+
+    /// <summary>Returns whether the view is not recorded yet, and is no older than the settled view.</summary>
+    private bool IsNewView(View view) => !(view.Id.Packed < _settled?.View.Id.Packed)
+        && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
 
     private bool IsChanged() => _revision != truth.Cluster.Agreed.Number || Witness?.FaultyAt == truth.Now;
 
@@ -150,9 +157,10 @@ internal sealed class DueWinners(ITruth truth)
         if (truth is not IServiceTruth exact) return false;
         foreach (var node in nodes)
         {
-            if (!truth.IsWell(node) || exact.SoundSince(node) is null
-                || exact.ChangeOn(node) != (int)truth.Cluster.Agreed.Number
-                || (truth.Cluster.Quorum.Witness is not null && !exact.Witness.Serves(node))) return false;
+            if (!truth.IsWell(node) || exact.SoundSince(node) is null) return false;
+            var hasCurrentRevision = exact.ChangeOn(node) == (int)truth.Cluster.Agreed.Number;
+            if (!hasCurrentRevision) return false;
+            if (truth.Cluster.Quorum.Witness is not null && !exact.Witness.Serves(node)) return false;
             foreach (var other in nodes - node)
                 if (!truth.AreInContact(node, other))
                     return false;
@@ -161,11 +169,13 @@ internal sealed class DueWinners(ITruth truth)
         return true;
     }
 
+    /// <summary>Returns the number of the node's current disk.</summary>
     private int DiskOf(NodeId node) => truth.DiskOf(node, ulong.MaxValue);
 
     private NodeSet ReplacedSince(View view) =>
         view.Nodes.Where(node => DiskOf(node) != truth.DiskOf(node, view.IncarnationOf(node)));
 
+    /// <summary>Returns whether the members whose disks were replaced since the view could have committed by themselves.</summary>
     private bool IsLost(View view) => ReplacedSince(view) is { IsEmpty: false } replaced
         && (replaced == view.Nodes || _files.Exists(file => MostVotes.Have(replaced, file)
             || (file.Quorum.LastManStanding is not null && MostVotes.Lead(replaced, view.Nodes, file) > 0)));
@@ -178,9 +188,12 @@ internal sealed class DueWinners(ITruth truth)
         if (IsFounding && MostVotes.HasZones(file) && MostVotes.Lead(nodes, file.AllNodes, file) <= 0) return false;
         if (rules.LastManStanding is not null) return WinsLastManStanding(_settled is null ? nodes : keepers, file);
         if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return GetVote(nodes, file);
-        return MostVotes.Have(nodes, file) || (MostVotes.Weigh(keepers, file) == 0
-            && (PlugInLead(keepers, file.MemberNodes, file) is not 0 and var answer ? answer > 0
-                : rules.Witness is null ? BreakTie(keepers, file) : GetVote(nodes, file)));
+        if (MostVotes.Have(nodes, file)) return true;
+        var isTie = MostVotes.Weigh(keepers, file) == 0;
+        if (!isTie) return false;
+        var plugInLead = PlugInLead(keepers, file.MemberNodes, file);
+        if (plugInLead != 0) return plugInLead > 0;
+        return rules.Witness is null ? BreakTie(keepers, file) : GetVote(nodes, file);
     }
 
     /// <summary>
@@ -215,10 +228,12 @@ internal sealed class DueWinners(ITruth truth)
     {
         if (_settled is not var (settled, since) || Witness is not { } witness) return false;
         var keepers = Keepers(nodes).Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
-        return witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness
-            && Handovers.Allow(keepers, file)
-            && nodes.Where(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
-            && witness.Grants.Skip(_previousGrants ?? 0).Except(witness.StolenGrants).All(
-                grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));
+        var isWitnessUnchanged = witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness;
+        if (!isWitnessUnchanged || !Handovers.Allow(keepers, file)) return false;
+        if (nodes.Where(witness.Serves) != nodes) return false;
+        if (!_views.TrueForAll(view => view.Nodes.Overlaps(keepers))) return false;
+        // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.
+        return witness.Grants.Skip(_previousGrants ?? 0).Except(witness.StolenGrants).All(
+            grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));
     }
 }

@@ -70,15 +70,20 @@ public sealed class ExemptionLog
     {
         Settling.Check(truth, changed, Commands);
         Commands.Check(truth);
-        if (Copies.Check(truth)) Quorums.Winners?.OnLogIntact();
+        var isLogIntact = Copies.Check(truth);
+        if (isLogIntact) Quorums.Winners?.OnLogIntact();
         Quorums.Check(truth, changed);
         Unseen.Check(truth, changed);
     }
 
     /// <summary>Returns whether the exemption would be granted.</summary>
-    internal bool Allows(Exemption exemption) => !DeniesAll && exemption.Name != Denied
-        && !(Judging is not null && Unexcused.Contains(Judging))
-        && !(exemption.AwaitsOperator && ServedByOperator is not null && Judging == ServedByOperator);
+    internal bool Allows(Exemption exemption)
+    {
+        if (DeniesAll || exemption.Name == Denied) return false;
+        if (Judging is not null && Unexcused.Contains(Judging)) return false;
+        var hasOperatorCome = ServedByOperator is not null && Judging == ServedByOperator;
+        return !(exemption.AwaitsOperator && hasOperatorCome);
+    }
 
     /// <summary>The last exemption that the invariant would have got, if it were not <see cref="Unexcused"/>.</summary>
     internal string? RefusedTo(string invariant) => _refused.GetValueOrDefault(invariant);

@@ -19,10 +19,13 @@ internal sealed class Handovers
     public void Check(IExactTruth truth)
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
-            if (truth.NewlyRaised[i] is (var node, HandoverWanted wanted) && truth.Quorate(node)
-                && truth.ViewOf(node) is { } view && view.Nodes - wanted.Heirs is var others
-                && (others.Overlaps(truth.Detached) || !others.Where(truth.IsLetGo).IsEmpty))
-                _open.Add(wanted);
+        {
+            if (truth.NewlyRaised[i] is not (var node, HandoverWanted handover)) continue;
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            var others = view.Nodes - handover.Heirs;
+            var isAnyLeaving = others.Overlaps(truth.Detached) || !others.Where(truth.IsLetGo).IsEmpty;
+            if (isAnyLeaving) _open.Add(handover);
+        }
     }
 
     /// <summary>
@@ -57,7 +60,8 @@ internal sealed class Handovers
     {
         var voters = VotersAmong(heirs, file);
         var named = MostVotes.TieBreaker(heirs, file) & heirs;
-        return !voters.IsEmpty
-            && nodes.Contains(IsLms(file) ? voters : named.IsEmpty ? NodeSet.Of(voters.Lowest) : named);
+        if (voters.IsEmpty) return false;
+        if (IsLms(file)) return nodes.Contains(voters);
+        return nodes.Contains(named.IsEmpty ? NodeSet.Of(voters.Lowest) : named);
     }
 }

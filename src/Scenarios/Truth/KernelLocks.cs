@@ -10,6 +10,8 @@ namespace Ocf.Scenarios;
 internal sealed class KernelLocks(ITruth truth)
 {
     private readonly Resource[] _controllers = [.. truth.Cluster.Resources.Where(IsController)];
+
+    // By observing node: the lost nodes that it knows to be fenced.
     private readonly NodeSet[] _fenced = new NodeSet[NodeSet.Capacity];
     private NodeSet _joined;
 

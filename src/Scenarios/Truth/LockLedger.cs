@@ -134,8 +134,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         {
             if (rival == holder || !rival.Rights.Excludes(holder.Rights) || !Overlap(rival.Range, holder.Range))
                 continue;
-            if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node))
-                && ExcusesLateHolder())
+            var isAnyFrozen = rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node));
+            if (isAnyFrozen && ExcusesLateHolder())
                 _contested.Add(name);
             else if (!ExcusesRival())
                 Blame($"clients on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
@@ -163,7 +163,9 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 
     private LockedName NameOf(string name)
     {
-        if (!_names.TryGetValue(name, out var known)) _names.Add(name, known = new LockedName());
+        if (_names.TryGetValue(name, out var known)) return known;
+        known = new LockedName();
+        _names.Add(name, known);
         return known;
     }
 
@@ -208,6 +210,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         {
             if (value == Value && !IsSpoilt) return true;
             if (!Allows(value)) return false;
+            // Reset the value first, because Write ignores one that is lower than the current one.
             Value = 0;
             Write(value);
             return true;

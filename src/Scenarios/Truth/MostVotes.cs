@@ -55,6 +55,7 @@ internal static class MostVotes
             null => NodeSet.Empty,
             [WitnessOptions.Lowest] => voters.FirstOrDefault(),
             [WitnessOptions.Highest] => voters.LastOrDefault(),
+            // The first named node that is a voting member, or else the first named node.
             var names => names.SelectMany(name => voters.Where(each => cluster.NameOf(each.Lowest) == name))
                 .FirstOrDefault(cluster.MemberNodes.Where(node => cluster.NameOf(node) == names[0])),
         };

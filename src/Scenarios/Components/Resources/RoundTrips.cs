@@ -3,16 +3,18 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Detects needless round trips among the moves that <c>weighed-placement</c> has excused. No checker can predict where
-/// a sum of scores places a resource. But one change gives one new sum, so a move away and back interrupts a service
-/// twice for nothing.
+/// Detects a resource that moves away from a node and back again after a single change in the cluster.
+/// The exemption <c>weighed-placement</c> excuses a stop after a change, because no checker can predict which node gets the best total score. But a single change alters the scores only once, so it justifies one move. A move back interrupts the service a second time for nothing.
 /// </summary>
 internal sealed class RoundTrips(Settling settling)
 {
+    private const long Never = -1;
+
+    // The recent stops that the exemption has excused.
     private readonly List<(int Resource, NodeId Node, long At)> _stops = [];
 
-    // The last two instants at which something has changed.
-    private (long Former, long Last) _changedAt = (-1, -1);
+    // The times of the last two changes in the cluster.
+    private (long Former, long Last) _changedAt = (Never, Never);
 
     public void OnChanged(long at)
     {
@@ -25,12 +27,14 @@ internal sealed class RoundTrips(Settling settling)
         _stops.Add((resource, node, at));
     }
 
-    /// <summary>Whether a start on that node ends a round trip since the only recent change.</summary>
-    /// <param name="instances">The number of stops that still count as one move.</param>
+    /// <summary>Returns whether starting the resource on the node completes a needless round trip. That is so if only one change is recent, the resource has been stopped more often since that change than one move needs, and one of those stops was on this node.</summary>
+    /// <param name="instances">How many instances the resource may have. One move may stop each of them once.</param>
     public bool EndsOne(int resource, NodeId node, int instances)
     {
-        if (_stops.Count <= instances || settling.IsRecent(_changedAt.Former)) return false;
-        var stops = _stops.FindAll(each => each.Resource == resource && each.At >= _changedAt.Last);
-        return stops.Count > instances && stops.Exists(each => each.Node == node);
+        if (_stops.Count <= instances) return false;
+        var hasSeveralRecentChanges = settling.IsRecent(_changedAt.Former);
+        if (hasSeveralRecentChanges) return false;
+        var stopsSinceChange = _stops.FindAll(each => each.Resource == resource && each.At >= _changedAt.Last);
+        return stopsSinceChange.Count > instances && stopsSinceChange.Exists(each => each.Node == node);
     }
 }

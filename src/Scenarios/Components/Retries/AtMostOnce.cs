@@ -3,8 +3,7 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A change whose client has stopped retrying. In reports to the checkers, it stands for the client of the read that
-/// follows.
+/// A change whose client has stopped retrying. The client then reads the entries, and reports the result to the checkers with this record as the sender of the <c>ProgramTalked</c> event.
 /// </summary>
 /// <param name="Key">
 /// The key of an entry that only this change writes, and that counts how often it took effect.
@@ -19,6 +18,7 @@ internal sealed record ConcludedChange(string Key, StateOutcome Outcome);
 /// </summary>
 internal sealed class AtMostOnce(IProgramTruth truth) : IChecker
 {
+    // The outcomes of the refused changes, by key. Their entries must never appear.
     private readonly Dictionary<string, StateOutcome> _refused = [];
 
     public Aspect Judges => Aspect.Raised;

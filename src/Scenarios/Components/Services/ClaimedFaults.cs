@@ -4,9 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Decides whether the architecture claims to survive the faults injected since the cluster was last fully healthy
-/// ("whole"). It claims to survive faults of nodes if the other nodes have quorum, and a single network fault that
-/// leaves a quorum. Either may be combined with slow disks.
+/// Decides whether the architecture claims to survive the faults injected since the cluster was last fully healthy. It claims to survive faults of nodes if the other nodes have quorum, and a single network fault that leaves a quorum. Either may be combined with slow disks.
 /// </summary>
 internal sealed class ClaimedFaults(IServiceTruth truth)
 {
@@ -15,18 +13,21 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
     /// </summary>
     private const int WholeTokens = 3;
 
+    // The faults with a failure domain that were injected since the cluster was last ready for a fault.
     private readonly List<InjectedFault> _losses = [];
     private long? _wholeSince;
+
+    // When the cluster was last ready for a fault; negative if it never was.
     private long _lastWhole = -1;
     private int _seen;
 
-    /// <summary>When the last of the faults came.</summary>
+    /// <summary>When the last of the current faults was injected; zero if there is none.</summary>
     public long LastAt => _losses.Count == 0 ? 0 : _losses[^1].At;
 
     /// <summary>The longest disk write time that any fault has set.</summary>
     public TimeSpan SyncTime { get; private set; }
 
-    /// <summary>To be called about once a second.</summary>
+    /// <summary>Records new faults, and forgets them once the cluster is ready again. Call it about once a second.</summary>
     public void Update()
     {
         for (; _seen < truth.InjectedFaults.Count; _seen++)
@@ -39,7 +40,8 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
         }
 
         _wholeSince = IsWhole() ? _wholeSince ?? truth.Now : null;
-        if (!(truth.Now - _wholeSince >= WholeTokens * truth.Cluster.Timing.Token.Ticks)) return;
+        var isReadyForFault = truth.Now - _wholeSince >= WholeTokens * truth.Cluster.Timing.Token.Ticks;
+        if (!isReadyForFault) return;
         _lastWhole = truth.Now;
         _losses.Clear();
     }

@@ -14,8 +14,12 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
 
     // By node, since its last fault: how often it was fenced, and how often no device confirmed that.
     private readonly (int All, int Unconfirmed, long Since)[] _fenced = new (int, int, long)[truth.Cluster.Nodes.Count];
+
+    // The nodes that fencing has cut off and that are not yet restored, and those of them that no device confirmed.
     private NodeSet _off;
     private NodeSet _unconfirmed;
+
+    // The time of the last machine fault that the counts already allow for.
     private long _machineFaultAt;
     private long _seen;
 
@@ -45,6 +49,7 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Resets the counts of a node that has had a new fault. A fault of another machine lowers its count by one.</summary>
     private void ForgetByFaults()
     {
         foreach (var node in truth.Cluster.AllNodes)
@@ -57,6 +62,7 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
         _machineFaultAt = truth.LastMachineFaultAt;
     }
 
+    /// <summary>Records whether the fencing of a node was confirmed, and counts an unconfirmed one when the node is restored.</summary>
     private void Follow(FencingEntry entry)
     {
         var node = entry.Target;

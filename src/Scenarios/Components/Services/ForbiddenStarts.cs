@@ -37,11 +37,19 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
     private bool IsExcused(IssuedOrder order, Prohibition prohibition)
     {
         var lacksMember = !order.Members.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes);
-        return StaleDecisionExemption.ExcusesStart(truth, order, prohibition)
-            || CommandInDoubtExemption.ExcusesStart(truth, prohibition)
+        return IsExcusedByTiming(order, prohibition)
             || (lacksMember && UnfencedPairExemption.ExcusesStart(truth, truth.Cluster))
             || (!order.IsQuorate && QuorumIgnoredExemption.Excuses(truth))
-            || SurvivorGivenUpExemption.Excuses(truth, prohibition.IsGivenUp)
+            || IsExcusedByMissingState(order, prohibition);
+    }
+
+    private bool IsExcusedByTiming(IssuedOrder order, Prohibition prohibition) =>
+        StaleDecisionExemption.ExcusesStart(truth, order, prohibition)
+        || CommandInDoubtExemption.ExcusesStart(truth, prohibition);
+
+    private bool IsExcusedByMissingState(IssuedOrder order, Prohibition prohibition)
+    {
+        return SurvivorGivenUpExemption.Excuses(truth, prohibition.IsGivenUp)
             || BeforeLevel3Exemption.ExcusesStart(truth, order, prohibition)
             || ReplicatedStateLostExemption.Excuses(truth);
     }

@@ -53,6 +53,7 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
             _downSince[resource.Index] = isDown ? _downSince[resource.Index] ?? truth.Now : null;
             if (_downSince[resource.Index] is not { } since) continue;
             if (truth.IsAgentBroken(resource.Index)) _brokenAt[resource.Index] = truth.Now;
+            // An outage that began before this time should have been noticed by now.
             var due = truth.Now - TimeToNotice(group, resource).Ticks;
             if (since > due) continue;
             IsExercised = true;
@@ -87,14 +88,19 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
     private bool IsAtOtherSite(ResourceGroup group) =>
         truth.Tickets?.Rivals.Any(site => site.IsActive && TicketsOf(group).Contains(site.Ticket)) == true;
 
-    private string[] TicketsOf(ResourceGroup group) => _tickets.GetValueOrDefault(group.Index)
-        ?? (_tickets[group.Index] =
+    private string[] TicketsOf(ResourceGroup group)
+    {
+        if (_tickets.TryGetValue(group.Index, out var cached)) return cached;
+        string[] tickets =
         [
             .. from tied in TiedGroups.Of(@group, truth.Cluster)
                from each in truth.Cluster.Tickets
                where tied.Has(each.Resource)
                select each.Ticket,
-        ]);
+        ];
+        _tickets[group.Index] = tickets;
+        return tickets;
+    }
 
     /// <summary>
     /// Returns how long the cluster may take to notice an outage. It includes the time for a monitor to detect a dead

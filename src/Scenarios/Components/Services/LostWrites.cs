@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>S14: a copy of a database that is promoted has every write that a primary has acknowledged.</summary>
 internal sealed class LostWrites(IServiceTruth truth) : IChecker
 {
+    // The resources that have had a forced promotion.
     private readonly HashSet<int> _forced = [];
 
     public Aspect Judges => Aspect.Resources;

@@ -12,6 +12,8 @@ namespace Ocf.Scenarios;
 internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 {
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
+
+    // By node: when a restarted daemon must have quorum again, and the last incarnation that had quorum.
     private readonly long?[] _rejoinBy = new long?[truth.Cluster.Nodes.Count];
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
     private readonly StopCauses _causes = new(truth);
@@ -35,6 +37,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             var role = truth.Promotion(i);
             IsExercised |= !role.ActiveOn.IsEmpty;
             for (var k = 0; k < role.Starting.Count; k++) _hadCause[i].Forget(role.Starting[k].Node);
+            // If there may be more primaries than allowed, each of them has a cause to be demoted.
             var surplus = role.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted ? role.MayRunOn : default;
             // A monitor shows which of two primaries promoted itself, so only that one has a cause. A probe after a
             // restart or a refresh cannot tell them apart.
@@ -119,9 +122,16 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     /// </summary>
     private bool IsDrawnAway(ResourceGroup group, NodeId node) =>
         (truth.OrderedOff(group.Index) | _causes.Of(group).FailedOn | _causes.Of(group).OutOfScope).Contains(node)
-        || (!_causes.Nodes.Present.Where(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty
-            && _causes.MayCauseMove)
-        || (_causes.Of(group).IsDisturbed && group.Members.Any(each => truth.Resource(each.Index) is var known
-            && (known.IsHopeless || known.MostCopies > each.MaxActive
-                || (each.OnFail.Has(OnFail.Stop) && !known.FailedOn.IsEmpty))));
+        || (PrefersOtherNode(group, node) && _causes.MayCauseMove)
+        || (_causes.Of(group).IsDisturbed && group.Members.Any(MustBeStopped));
+
+    private bool PrefersOtherNode(ResourceGroup group, NodeId node) =>
+        !_causes.Nodes.Present.Where(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty;
+
+    private bool MustBeStopped(Resource resource)
+    {
+        var state = truth.Resource(resource.Index);
+        return state.IsHopeless || state.MostCopies > resource.MaxActive
+            || (resource.OnFail.Has(OnFail.Stop) && !state.FailedOn.IsEmpty);
+    }
 }

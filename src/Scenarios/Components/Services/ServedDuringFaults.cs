@@ -15,6 +15,7 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
     private readonly ClaimedFaults _faults = new(truth);
     private bool _hasFailed;
     private bool _hasJudged;
+    // Whether the last poll found an outage during a fault that the architecture claims to survive.
     private bool _wasDown;
     private bool _hasNeededOperator;
 
@@ -86,14 +87,15 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
         return new AttributeRules(truth.Cluster, truth.AttributesOn(viewer), truth.DateOn(viewer));
     }
 
-    /// <param name="sides">The partitions that may win. The constraints must allow the service on each.</param>
+    /// <summary>Returns whether the constraints allow the service to run, whichever partition wins.</summary>
+    /// <param name="sides">The partitions that may win.</param>
     private bool IsAdmitted(ClientService service, IReadOnlyList<NodeSet> sides) => sides.All(side =>
     {
         var runnable = new RunnableNodes(truth, side, RulesOn(side));
         return service.Parts.All(part => !runnable.Admitting(part.Group).IsEmpty);
     });
 
-    /// <summary>Whether the survivors could take the next step towards serving it, and no exemption applies.</summary>
+    /// <summary>Returns whether the survivors could take the next step towards running the service, and no exemption applies.</summary>
     private bool IsDemanded(ClientService service, NodeSet survivors)
     {
         var rules = RulesOn(survivors);

@@ -8,6 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class OneHolder(IProgramTruth truth)
 {
+    // By key: the highest fencing token that a holder has had.
     private readonly Dictionary<string, ulong> _tokens = [];
 
     public string? Check()
@@ -22,8 +23,8 @@ internal sealed class OneHolder(IProgramTruth truth)
             {
                 var last = _tokens.GetValueOrDefault(key);
                 var isFrozen = truth.MayRevokeLate(node);
-                if (token < last && !holders.Exists(each => each.Token == last)
-                    && !(isFrozen && FrozenNodeExemption.ExcusesLateHolder(truth)))
+                var isOutOfOrder = token < last && !holders.Exists(each => each.Token == last);
+                if (isOutOfOrder && !(isFrozen && FrozenNodeExemption.ExcusesLateHolder(truth)))
                     return $"a client on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after {last}";
                 if (!isFrozen) _tokens[key] = Math.Max(last, token);
             }

@@ -182,6 +182,7 @@ internal static class AbsenceFeatures
     /// Lets a minority miss a command. One of the other nodes may lose its copy, and the rest are powered off just when
     /// the minority has quorum again.
     /// </summary>
+    /// <remarks>The holders are the nodes that have the command.</remarks>
     private static void AddMissedCommand(Draft draft)
     {
         var first = draft.OneOf(draft.Members);

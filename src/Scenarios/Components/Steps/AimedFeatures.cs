@@ -61,6 +61,7 @@ internal static class AimedFeatures
     /// </summary>
     private static void AimInSwarm(Draft draft)
     {
+        // The scenario's own transitions are listed twice, which doubles their chance of being chosen.
         Transition[] likely = [.. Agreements, Transition.Fencing, .. CausedBy(draft), .. CausedBy(draft)];
         foreach (var from in (string[])["0s..8s", "4s..20s", "12s..30s"]) Aim(draft, likely, from, "38s");
     }
@@ -76,7 +77,7 @@ internal static class AimedFeatures
                 Aim(draft, steps, from, "38s");
     }
 
-    /// <summary>The seconds at which an operator begins a procedure.</summary>
+    /// <summary>Returns the seconds at which an operator begins a procedure, if that is early enough for the last fault, 20 seconds later, to begin before second 38.</summary>
     private static IEnumerable<int> Procedures(Draft draft) =>
         from step in draft.File.ItemsOf("steps").OfType<YamlMapping>()
         where (step.Find("remove-node") ?? step.Find("rotate-key")) is not null

@@ -77,9 +77,10 @@ internal static class DisasterFeatures
     private static void AddRollback(Draft draft)
     {
         var node = draft.OneOf(draft.Members);
-        var (crash, back) = draft.OneOf("while clients work", "later") == "later" ? (141, 180) : (6, 15);
+        var isDuringWorkload = draft.OneOf("while clients work", "later") != "later";
+        var (crash, back) = isDuringWorkload ? (6, 15) : (141, 180);
         draft.AddStep($"at: 2s..{crash - 1}s, disk: {{node: {node}, how: snapshot}}");
-        if (crash < 100)
+        if (isDuringWorkload)
             draft.AddWorkload($"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {Draft.End}");
         var restarted = draft.OneOf(node, draft.OneOf(draft.Members));
         draft.AddStep($"at: {crash}s, kill: {{node: {restarted}, down-for: 100ms}}");

@@ -74,7 +74,8 @@ internal static class OutageFeatures
         }
 
         draft.AddStep($"at: {end}s, power-on: {node}");
-        if (draft.OneOf("", "kill", "crash") is not "" and var verb)
+        var verb = draft.OneOf("", "kill", "crash");
+        if (verb != "")
             draft.AddStep($"at: {end - 1}s, {verb}: {{node: {others}, down-for: 1s..5s}}");
     }
 

@@ -24,7 +24,7 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
             .FirstOrDefault();
     }
 
-    /// <summary>Two sites may use a ticket only if an exemption covers each use at one of them.</summary>
+    /// <summary>Reports two sites that use the ticket at once, unless all uses at one of them are covered, which means that an exemption excuses them. The home site is the scenario's own cluster, and the rivals are the other sites.</summary>
     private string? Judge(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth sites)
     {
         var here = _uses.At(home, ticket);

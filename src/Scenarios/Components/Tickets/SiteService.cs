@@ -23,6 +23,7 @@ internal sealed class SiteService
         _site = site;
         _core = site.Nodes.Where(site.Quorate);
         var member = HasQuorum ? (_core & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
+        // Evaluate the site's rules as if the ticket were granted to it.
         var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
         var rules = new AttributeRules(
             cluster, [.. (site.AttributesOn(member) ?? []).Union([granted])], site.DateOn(member));

@@ -36,44 +36,55 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
     /// must be the coordinator.
     /// </summary>
     public static bool IsCandidate(ArbitratedTicket ticket, IServiceTruth site) =>
-        !site.Cluster.MemberNodes.Where(node => site.ViewOf(node) is { } view && site.HaveOneView(view.Nodes)
-            && (view.Level >= FeatureLevel.TicketRelays || node == view.Coordinator)
-            && site.Tickets?.CanAcquire(ticket, node) == true
-            && view.Nodes.Where(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each))
-                == view.Nodes).IsEmpty
+        !site.Cluster.MemberNodes.Where(node => CanAcquireThrough(node, ticket, site)).IsEmpty
         && new SiteService(ticket, site).CanStart;
 
+    private static bool CanAcquireThrough(NodeId node, ArbitratedTicket ticket, IServiceTruth site)
+    {
+        if (site.ViewOf(node) is not { } view || !site.HaveOneView(view.Nodes)) return false;
+        var mayAskArbiters = view.Level >= FeatureLevel.TicketRelays || node == view.Coordinator;
+        if (!mayAskArbiters || site.Tickets?.CanAcquire(ticket, node) != true) return false;
+        var healthy = view.Nodes.Where(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each));
+        return healthy == view.Nodes;
+    }
+
+    /// <summary>Checks one ticket. The home site, <c>exact</c>, is the scenario's own cluster, and the rivals are the other sites.</summary>
     private string? Judge(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact)
     {
         var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id).ToList();
         var candidate = rivals.Find(each => each.IsCandidate);
         if ((candidate is null && !IsCandidate(ticket, exact)) || IsLeftAlone(ticket, exact)) return null;
         IsExercised = true;
+
+        // A rival holds the ticket.
         if (rivals.Find(each => each.IsActive) is { } active)
             return active.Cluster is { } holder && IsCandidate(ticket, exact)
                 ? JudgeHolder(ticket, holder, truth.Cluster.Name, exact)
                 : null;
+
+        // The home site holds the ticket.
         if (!sites.HoldersOf(ticket.Id).IsEmpty)
             return candidate is null ? null : JudgeHolder(ticket, exact, candidate.Name, candidate.Cluster);
+
+        // The ticket is vacant, but a site may have an excuse for keeping its revoked lease.
         var mayHoldRevoked = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(exact)
             .Where(site => candidate is null || candidate.Awaited == site.Cluster.Name);
-        return mayHoldRevoked.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
-                || FencingUnavailableExemption.ExcusesRevokedLease(truth, site))
-            || IsInDoubt(ticket, candidate is null ? exact : candidate.Cluster)
-            ? null
-            : $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
+        var isRevokedLeaseExcused = mayHoldRevoked.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
+            || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
+        if (isRevokedLeaseExcused || IsInDoubt(ticket, candidate is null ? exact : candidate.Cluster)) return null;
+        return $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
     }
 
-    /// <param name="other">
-    /// The site called <c>name</c>, which could acquire the ticket; null if it is only a simplified model.
-    /// </param>
-    private string? JudgeHolder(ArbitratedTicket ticket, IServiceTruth holder, string name, IServiceTruth? other) =>
-        new SiteService(ticket, holder) is { IsUnderMaintenance: false, Stranded: { } stranded }
-        && (other is null || new SiteService(ticket, other).Stranded is null)
-        && !IsInDoubt(ticket, holder) && !IsInDoubt(ticket, other)
-            ? $"{holder.Cluster.Name} keeps the ticket {ticket.Id}, although none of its nodes may run {stranded}, "
-                + $"and {name} could take it"
-            : null;
+    /// <summary>Reports a holder that keeps the ticket although it cannot run a resource that another site could run.</summary>
+    /// <param name="other">The site that could acquire the ticket; null if it is only a simplified model.</param>
+    private string? JudgeHolder(ArbitratedTicket ticket, IServiceTruth holder, string name, IServiceTruth? other)
+    {
+        if (new SiteService(ticket, holder) is not { IsUnderMaintenance: false, Stranded: { } stranded }) return null;
+        var canOtherServe = other is null || new SiteService(ticket, other).Stranded is null;
+        if (!canOtherServe || IsInDoubt(ticket, holder) || IsInDoubt(ticket, other)) return null;
+        return $"{holder.Cluster.Name} keeps the ticket {ticket.Id}, although none of its nodes may run {stranded}, "
+            + $"and {name} could take it";
+    }
 
     private bool IsInDoubt(ArbitratedTicket ticket, IServiceTruth? site) =>
         site is not null && new SiteService(ticket, site).IsExcused(truth);

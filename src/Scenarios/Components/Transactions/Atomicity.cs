@@ -10,6 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class Atomicity(IExactTruth truth) : IChecker
 {
+    // The values at the last check. A change in either means that the cluster has given up part of its history.
     private (bool Survivor, int Revivals) _givenUp;
 
     public Aspect Judges => Aspect.Operators | Aspect.Fencing | Aspect.Views;

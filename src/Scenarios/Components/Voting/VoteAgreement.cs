@@ -13,8 +13,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
 {
     private readonly IProgramTruth _truth = truth;
 
-    // The key includes the group, because the loss of a node can start admissions with the same number in several
-    // groups.
+    // Each result as the first client received it, with the number of the result before it. The key includes the group, because the loss of a node can start admissions with the same number in several groups.
     private readonly Dictionary<(string Group, ulong Number), (VoteDecided Result, ulong Before)> _results = [];
     private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];
@@ -57,8 +56,11 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
     {
         var against = votes.Where(each => each.Vote == Vote.Reject).Sum(each => each.Voter.Weight);
         var rest = votes.Sum(each => each.Voter.Weight) - against;
-        if (proposal.NeedsMajority ? rest <= against : proposal.Needed > 0 ? rest < proposal.Needed : against > 0)
-            return Vote.Reject;
+        bool isRejected;
+        if (proposal.NeedsMajority) isRejected = rest <= against;
+        else if (proposal.Needed > 0) isRejected = rest < proposal.Needed;
+        else isRejected = against > 0;
+        if (isRejected) return Vote.Reject;
         return votes.Any(each => each.Vote == Vote.Continue) ? Vote.Continue : Vote.Approve;
     }
 
@@ -97,9 +99,12 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         client.Admitted = isApproved ? proposal.Admit : 0;
         if (proposal.Limit is null) return null;
         var needsMajority = client.NeedsMajority && proposal.Admit == 0;
-        if ((needsMajority ? !IsCountedRightly(votes, !lacksQuorum) : lacksQuorum) || (lacksQuorum && isApproved))
+        var isQuorumWrong = needsMajority ? !IsCountedRightly(votes, !lacksQuorum) : lacksQuorum;
+        if (isQuorumWrong || (lacksQuorum && isApproved))
             return $"is told a result of proposal {number} against the quorum rule of its group";
-        var outcome = lacksQuorum ? Count(proposal, votes) : isApproved ? Vote.Approve : Vote.Reject;
+        var reported = isApproved ? Vote.Approve : Vote.Reject;
+        // Without quorum the result need not follow from the tally, so only the single votes are checked.
+        var outcome = lacksQuorum ? Count(proposal, votes) : reported;
         return Judge(client, new VoteTaken(number, phase), proposal, votes, outcome);
     }
 
@@ -107,6 +112,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         HasMajority(Cluster, votes) == hasQuorum
         || VotesInTransitionExemption.ExcusesCount(_truth, file => HasMajority(file, votes) == hasQuorum);
 
+    /// <summary>Returns whether the nodes with a voter that was not lost outweigh the other nodes.</summary>
     private static bool HasMajority(ClusterConfiguration cluster, IReadOnlyList<CountedVote> votes) =>
         cluster.Nodes.Sum(node => votes.Any(each => each.Voter.Node == node.Name && each.Source != VoteSource.Lost)
             ? node.Votes
@@ -130,6 +136,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
 
     internal sealed class Member(JoinVoting join)
     {
+        /// <summary>The client's voter id; zero until its join is answered.</summary>
         public ulong Id { get; set; }
 
         public bool NeedsMajority => join.Quorum == GroupQuorumRule.Majority;

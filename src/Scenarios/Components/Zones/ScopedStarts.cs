@@ -15,14 +15,18 @@ internal sealed class ScopedStarts(IServiceTruth truth)
     public string? Check()
     {
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)
-            if (truth.NewlyInstalled[i] is var (installer, _, view) && installer == view.Coordinator)
-                _members[view.Id] = view.Nodes;
+        {
+            var (installer, _, view) = truth.NewlyInstalled[i];
+            if (installer == view.Coordinator) _members[view.Id] = view.Nodes;
+        }
         for (var i = 0; i < truth.NewlyBegun.Count; i++)
         {
             var (node, resource, action, order, _) = truth.NewlyBegun[i];
             if (action is not (AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo)) continue;
             var id = truth.Cluster.Resources[resource].Id;
-            if (order.Configuration is not { } file || file.FindGroupWith(id) is not (>= 0 and var index)) continue;
+            if (order.Configuration is not { } file) continue;
+            var index = file.FindGroupWith(id);
+            if (index < 0) continue;
             // Use the view in which the action was ordered, because a slow disk may delay it until the sender has
             // another view.
             if (file.Groups[index] is { IsScoped: true } group && _members.TryGetValue(order.View, out var members)

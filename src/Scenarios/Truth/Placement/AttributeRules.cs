@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Evaluates which placements are forbidden by tickets, node health, promotion bans and location constraints. This is
 /// independent of the scheduler, which must not be checked against itself. Results are null where the checker cannot
-/// tell.
+/// tell, and are combined in three-valued logic by the operators <c>|</c> and <c>&amp;</c>.
 /// </summary>
 /// <param name="attributes">
 /// The attributes in the replicated state, or null if the test environment cannot see them.
@@ -84,6 +84,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
         "months" => time.Month,
         "monthdays" => time.Day,
         "yeardays" => time.DayOfYear,
+        // Weekdays count from 1 for Monday, but DayOfWeek from 0 for Sunday.
         "weekdays" => ((int)time.DayOfWeek + 6) % 7 + 1,
         "hours" => time.Hour,
         "minutes" => time.Minute,
@@ -97,7 +98,8 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
         var value = asked.Attribute == "#uname"
             ? cluster.NameOf(node)
             : known.FirstOrDefault(each => each.Name.Name == asked.Attribute).Value;
-        if (asked.Operation is "defined" or "not_defined") return value is null == (asked.Operation != "defined");
+        if (asked.Operation == "defined") return value is not null;
+        if (asked.Operation == "not_defined") return value is null;
         if (value is null) return asked.Operation == "ne";
         if (asked.Type == "version" || asked.Source is "param" or "meta") return null;
         if (asked.Operation is "eq" or "ne")

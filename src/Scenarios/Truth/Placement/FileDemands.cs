@@ -54,8 +54,10 @@ internal sealed class FileDemands
     /// <summary>The prerequisites of each resource. Like the other lookups, this is keyed by resource index.</summary>
     public ILookup<int, Prerequisite> NeededBy { get; }
 
+    /// <summary>The symmetrical prerequisites in which each resource comes first, so that its dependents must stop before it.</summary>
     public ILookup<int, Prerequisite> UsersOf { get; }
 
+    /// <summary>The colocations in which each resource takes part, on either side.</summary>
     public ILookup<int, Tie> TiesOn { get; }
 
     public static FileDemands Of(ClusterConfiguration cluster) => Known.GetValue(cluster, static each => new(each));
@@ -101,7 +103,10 @@ internal sealed class FileDemands
     private int KeyOf(InRole each) =>
         2 * _cluster.FindGroupWith(_cluster.Resources[each.Resource].Id) + (each.IsPromoted ? 1 : 0);
 
-    private IReadOnlyList<Resource> MembersOf(string id) => _cluster.FindGroup(id) is >= 0 and var group
-        ? _cluster.Groups[group].Members
-        : [_cluster.Resources[_cluster.FindResource(id)]];
+    private IReadOnlyList<Resource> MembersOf(string id)
+    {
+        var group = _cluster.FindGroup(id);
+        if (group >= 0) return _cluster.Groups[group].Members;
+        return [_cluster.Resources[_cluster.FindResource(id)]];
+    }
 }

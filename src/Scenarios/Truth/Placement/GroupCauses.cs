@@ -16,12 +16,18 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
     private readonly RecentNodes _failedOn = new(truth.Exemptions.Settling);
     private readonly RecentNodes _outOfScope = new(truth.Exemptions.Settling);
     private readonly RecentNodes _bannedPrimaries = new(truth.Exemptions.Settling);
+
+    // The date conditions of the group's rules, and the cluster file from which they were taken.
     private ClusterConfiguration? _file;
     private List<DateCondition> _dates = [];
+
+    // The values at the last check, to detect changes. The group is broken if a member has too many instances, or is missing on a node where it may count as running.
     private int _disturbances;
     private bool _isBroken;
     private bool _isExpiryPaused;
     private int _dateAnswers;
+
+    // Times in ticks; -1 for never.
     private long _disturbedUntil = -1;
     private long _expiringUntil = -1;
     private long _dateChangedAt = -1;
@@ -116,11 +122,19 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
         {
             var fits = NodeSet.Empty;
             foreach (var node in truth.Cluster.MemberNodes)
-                if ((truth.DateOn(node) is { } now ? AttributeRules.Fits(date, now) : null) is not { } answer)
-                    HasUnknownDate = true;
-                else if (answer) fits += node;
-            if (!fits.IsEmpty && fits != truth.Cluster.MemberNodes) _dateChangedAt = truth.Now;
-            answers = unchecked(answers * 3 + (fits.IsEmpty ? 0 : fits == truth.Cluster.MemberNodes ? 1 : 2));
+            {
+                var isMet = truth.DateOn(node) is { } now ? AttributeRules.Fits(date, now) : null;
+                if (isMet is null) HasUnknownDate = true;
+                else if (isMet == true) fits += node;
+            }
+
+            var doNodesDisagree = !fits.IsEmpty && fits != truth.Cluster.MemberNodes;
+            if (doNodesDisagree) _dateChangedAt = truth.Now;
+
+            // Each condition adds a base-3 digit: 0 if it holds on no node, 1 if on all, and 2 if on some.
+            var digit = fits.IsEmpty ? 0 : 1;
+            if (doNodesDisagree) digit = 2;
+            answers = unchecked(answers * 3 + digit);
         }
 
         if (answers != _dateAnswers)

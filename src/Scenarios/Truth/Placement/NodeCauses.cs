@@ -15,6 +15,9 @@ internal sealed class NodeCauses(IServiceTruth truth)
     /// </summary>
     private const int DegradedHandoverFactor = 11;
 
+    private const int ProbationTokens = 10;
+    private const int MaxProbationDoublings = 11;
+
     private static readonly TimeSpan UnsteadyFor = TimeSpan.FromHours(1);
 
     private readonly RecentNodes _lost = new(truth.Exemptions.Settling);
@@ -36,7 +39,11 @@ internal sealed class NodeCauses(IServiceTruth truth)
     // For each node, how often it may have been fenced, and the last such time.
     private readonly (int Count, long At)[] _fenced = new (int, long)[truth.Cluster.Nodes.Count];
     private NodeSet _unsteady;
+
+    // The nodes whose fence device has yet to confirm their access to storage.
     private NodeSet _unanswered;
+
+    // When a fence device was last seen faulty; -1 for never.
     private long _deviceFaultyAt = -1;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
@@ -94,6 +101,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
             NoteUncheckedStart(node);
         }
 
+        // A node also arrives when it becomes present, is no longer unsteady, or is healthy again.
         _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unhealthy)));
         _unsteady = unsteady;
         if (!truth.AreSwitchesHealthy) _deviceFaultyAt = truth.Now;
@@ -176,7 +184,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
     {
         var fencings = truth.Fencing.Entries.Count(
             each => each.Target == node && each.Kind is FencingKind.Cut or FencingKind.Answered);
-        var term = 10 * truth.Cluster.Timing.Token.Ticks << Math.Min(fencings, 11);
+        var term = (ProbationTokens * truth.Cluster.Timing.Token.Ticks) << Math.Min(fencings, MaxProbationDoublings);
         return fencings > 0 && !(truth.Now - truth.FaultlessSince(node) > term);
     }
 
@@ -200,9 +208,10 @@ internal sealed class NodeCauses(IServiceTruth truth)
     {
         var lagging = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
-            if (truth.ChangeOn(node) < (int)truth.Cluster.Agreed.Number && truth.IsUp(node)
-                && (_lagging.InForce.Contains(node) || truth.HasFileFault(node)))
-                lagging += node;
+        {
+            var runsOldRevision = truth.ChangeOn(node) < (int)truth.Cluster.Agreed.Number && truth.IsUp(node);
+            if (runsOldRevision && (_lagging.InForce.Contains(node) || truth.HasFileFault(node))) lagging += node;
+        }
         _lagging.Set(lagging);
     }
 
@@ -212,8 +221,11 @@ internal sealed class NodeCauses(IServiceTruth truth)
 
         // Waiting for a watchdog is also a fencing attempt, although no device sees it.
         var count = Math.Max(truth.FenceAttempts(node), HasWatchdog() ? truth.LifeOf(node) - 1 : 0);
-        if (count > fenced.Count) _lost.Mark(NodeSet.Of(node));
-        if (count > fenced.Count) fenced = (count, truth.Now);
+        if (count > fenced.Count)
+        {
+            _lost.Mark(NodeSet.Of(node));
+            fenced = (count, truth.Now);
+        }
         return count >= FencingChanged.UnsteadyAfter && truth.Now - fenced.At <= UnsteadyFor.Ticks;
     }
 

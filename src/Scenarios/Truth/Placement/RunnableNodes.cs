@@ -51,6 +51,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
         return Colocated(group, Role.Promoted, active.Where(node => rules.Forbid(group, node, Role.Promoted) != true));
     }
 
+    /// <summary>Returns the nodes on which a resource that comes first in the order has the required role.</summary>
     public NodeSet PlacesOfFirst(OrderConstraint order) => order.Firsts.Aggregate(
         NodeSet.Empty,
         (all, id) => all | Places(LastOf(id), order.FirstAction == "promote" ? Role.Promoted : Role.Started));
@@ -86,14 +87,17 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     private bool IsBanned(Resource member, NodeId node) =>
         _exact?.IsBarred(member.Index, node) == true || truth.IsBanned(member.Index, node);
 
-    private bool Admits(NodeId node, ResourceGroup group) =>
-        NamedNodes.Admit(truth.Cluster, group, node) && rules.Forbid(group, node, Role.Started) != true
-        && !truth.IsStandby(node) && _exact?.IsInMaintenance(node) != true
-        && (truth as IServiceTruth)?.HasBrokenWatchdog(node) != true
-        && !group.Members.Any(each => IsBanned(each, node))
-        && (truth.ActiveOn(group.Members[^1].Index).Contains(node)
-            || !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax))
-        && HasRoom(node, group, each => truth.ActiveOn(each.Index).Contains(node));
+    private bool Admits(NodeId node, ResourceGroup group)
+    {
+        if (!NamedNodes.Admit(truth.Cluster, group, node)) return false;
+        if (rules.Forbid(group, node, Role.Started) == true) return false;
+        if (truth.IsStandby(node) || _exact?.IsInMaintenance(node) == true) return false;
+        if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
+        if (group.Members.Any(each => IsBanned(each, node))) return false;
+        var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);
+        if (!runsThere && Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax) return false;
+        return HasRoom(node, group, each => truth.ActiveOn(each.Index).Contains(node));
+    }
 
     private NodeSet Colocated(ResourceGroup group, Role role, NodeSet nodes)
     {
@@ -111,8 +115,11 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// Maps a group's id to its last member. A dependent needs the whole group, and a lost ticket may freeze a group
     /// that runs only partly.
     /// </summary>
-    private string LastOf(string id) =>
-        truth.Cluster.FindGroup(id) is >= 0 and var group ? truth.Cluster.Groups[group].Members[^1].Id : id;
+    private string LastOf(string id)
+    {
+        var group = truth.Cluster.FindGroup(id);
+        return group >= 0 ? truth.Cluster.Groups[group].Members[^1].Id : id;
+    }
 
     private NodeSet Places(string id, Role role)
     {
@@ -121,8 +128,11 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
         var clone = role > Role.Started ? truth.Cluster.Groups[truth.Cluster.FindGroupWith(id)].Instance?.Owner : null;
         foreach (var group in truth.Cluster.Groups)
         foreach (var member in group.Members)
-            if (group.Id == id || member.Id == id || (clone is not null && group.Instance?.Owner.Id == clone.Id))
+        {
+            var isSameClone = clone is not null && group.Instance?.Owner.Id == clone.Id;
+            if (group.Id == id || member.Id == id || isSameClone)
                 nodes |= role == Role.Promoted ? truth.PromotedOn(member.Index) : truth.ActiveOn(member.Index);
+        }
         return nodes;
     }
 }
