@@ -12,9 +12,11 @@ internal sealed class MemberExchange(ManagerView view)
 {
     // The latest report of each member, by node index.
     private readonly SortedDictionary<int, Report> _reports = [];
+
+    // The members that were asked in this view and have not answered, and when they may be asked again.
     private (ViewId View, NodeSet Nodes, Instant Until) _awaited;
 
-    /// <summary>How many reports have arrived.</summary>
+    /// <summary>How many reports have arrived. Each report is stamped with this count, so a value of it marks a point in time.</summary>
     public long Arrivals { get; private set; }
 
     private NodeSet Peers =>
@@ -81,7 +83,8 @@ internal sealed class MemberExchange(ManagerView view)
     private void StoreReport(
         NodeId from, IReadOnlyList<Finding> findings, MemberFacts? facts, IReadOnlyList<Finding> notices)
     {
-        _reports[from.Index] = new(++Arrivals, findings, facts, notices);
+        Arrivals++;
+        _reports[from.Index] = new(Arrivals, findings, facts, notices);
         _awaited.Nodes -= from;
     }
 

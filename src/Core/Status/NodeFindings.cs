@@ -97,8 +97,7 @@ internal sealed class NodeFindings(HostFacts host)
         select PeerImpaired.About(peer.Node, $"{(peer.IsHeard ? "impaired but " : "")}{peer.Verdict}"));
 
     /// <summary>
-    /// Selects up to <c>most</c> findings to send to another member, in their original order. The first finding of each
-    /// code is chosen before the second of any, so ten unreachable fence devices do not hide that fencing is disarmed.
+    /// Selects a limited number of findings to send to another member, in their original order. The first finding of each code is chosen before the second of any, so ten unreachable fence devices do not hide that fencing is disarmed.
     /// </summary>
     public IReadOnlyList<Finding> Report(NodeSet members, int most)
     {
@@ -107,12 +106,15 @@ internal sealed class NodeFindings(HostFacts host)
             .OrderBy(each => each.Index).Select(each => each.Item);
         var chosen = new SortedDictionary<int, Finding>();
         var room = MaxReport;
-        foreach (var (place, finding) in ranked.Take(all.Length <= most ? most : most - 1))
-            if (SizeOf(finding) is var size && size <= room)
-            {
-                chosen[place] = finding;
-                room -= size;
-            }
+
+        // If some are left out, one slot is needed for the finding that says how many.
+        foreach (var (position, finding) in ranked.Take(all.Length <= most ? most : most - 1))
+        {
+            var size = SizeOf(finding);
+            if (size > room) continue;
+            chosen[position] = finding;
+            room -= size;
+        }
         return chosen.Count == all.Length
             ? all
             : [.. chosen.Values, MoreFindings.Of($"{all.Length - chosen.Count}") with { Node = Name }];

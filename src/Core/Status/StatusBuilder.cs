@@ -88,14 +88,19 @@ public sealed class StatusBuilder
             [.. _findings.Notices.Concat(reports.SelectMany(each => each.Notices)).DistinctBy(each => each.Sentence)]);
     }
 
-    internal DatabaseSummary[] ReadDatabases() => _manager is not IPlanningManager { Overview: var snapshot } ? [] :
-    [
-        .. from resource in _cluster.Resources
-           where resource.IsDatabase
-           select DatabaseCopies.Of(resource, snapshot.Known, node => (_reported + Self).Contains(node)
-               ? InstanceOn(node, resource.Index).State
-               : ResourceState.Unknown).Summarize(),
-    ];
+    internal DatabaseSummary[] ReadDatabases()
+    {
+        if (_manager is not IPlanningManager { Overview: var snapshot }) return [];
+        return
+        [
+            .. from resource in _cluster.Resources
+               where resource.IsDatabase
+               select DatabaseCopies.Of(resource, snapshot.Known, node => StateOn(node, resource.Index)).Summarize(),
+        ];
+
+        ResourceState StateOn(NodeId node, int resource) =>
+            (_reported + Self).Contains(node) ? InstanceOn(node, resource).State : ResourceState.Unknown;
+    }
 
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
@@ -132,9 +137,10 @@ public sealed class StatusBuilder
         {
             var instances = new List<InstanceSummary>();
             foreach (var node in _reported + Self)
-                if (InstanceOn(node, resource.Index) is var instance
-                    and not { State: ResourceState.Stopped, FailCount: 0 })
-                    instances.Add(instance);
+            {
+                var instance = InstanceOn(node, resource.Index);
+                if (instance is not { State: ResourceState.Stopped, FailCount: 0 }) instances.Add(instance);
+            }
             foreach (var node in (Detached.Described & _cluster.AllNodes) - _members)
                 if (Detached.IsActiveOn(node, resource.Id))
                     instances.Add(
@@ -221,7 +227,8 @@ public sealed class StatusBuilder
     {
         List<StatusValue> values = [.. section.Values.Take(StatusSection.MaxValues).Select(Aged)];
         List<string> warnings = [.. section.Warnings.Take(StatusSection.MaxWarnings - 1)];
-        if (section.Values.Count + section.Warnings.Count - values.Count - warnings.Count is > 0 and var more)
+        var more = section.Values.Count + section.Warnings.Count - values.Count - warnings.Count;
+        if (more > 0)
             warnings.Add($"has {more} more values and warnings of {section.Component} than a status can show");
         return new StatusSection(section.Component, values, warnings);
     }
@@ -273,6 +280,7 @@ public sealed class StatusBuilder
                     EndOf(group.Id, banned: null));
     }
 
+    /// <summary>Returns when an operator's ban from that node expires, or the move if the node is null. Zero means never.</summary>
     private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes
         .Where(each => each.Group == group && each.Banned == banned)
         .Select(each => (_manager as IPlanningManager)?.Countdowns.EndOf(each) ?? each.Until).FirstOrDefault();

@@ -17,6 +17,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
+    // Each request is queued with the counts of query rounds and of findings reports at its arrival. Only later ones may answer it.
     private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
 
     public MemberExchange Exchange { get; } = new(view);
@@ -37,23 +38,31 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
             return;
         }
 
-        if (request is GetStatus { Only.Count: > 0 } some
-            && new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(some, now) is var local
-            && !local.Resources.Any(each => each.CompetingInstances.Any()))
-        {
-            Send(request, local.Split(), effects);
-            return;
-        }
-
-        var timeout = request is OrderGiven ? GetStatus.InteractiveTimeout
-            : StatusIn(request) is not { Timeout: var wanted } ? PreviewRequest.Timeout
-            : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
-            : wanted < MaxTimeout ? wanted : MaxTimeout;
+        if (TryAnswerLocally(now, request, effects)) return;
+        var timeout = TimeoutOf(request);
         _waiting.Enqueue((request, snapshot.Rounds, Exchange.Arrivals, now + timeout));
         // Ask again, because a member that had not yet installed the view ignored the previous query.
         if (snapshot.IsGathering) snapshot.OnWanted(effects);
         AnswerDue(now, effects);
         if (_waiting.Count > 0) effects.After(timeout, new StatusOverdue());
+    }
+
+    /// <summary>Answers a request for selected resources without asking other members, unless one of those resources is promoted here, or runs here and is not an anonymous clone.</summary>
+    private bool TryAnswerLocally(Instant now, HostedRequest request, Effects effects)
+    {
+        if (request is not GetStatus { Only.Count: > 0 } selection) return false;
+        var local = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(selection, now);
+        if (local.Resources.Any(each => each.CompetingInstances.Any())) return false;
+        Send(request, local.Split(), effects);
+        return true;
+    }
+
+    private TimeSpan TimeoutOf(HostedRequest request)
+    {
+        if (request is OrderGiven) return GetStatus.InteractiveTimeout;
+        if (StatusIn(request) is not { Timeout: var requested }) return PreviewRequest.Timeout;
+        if (requested <= TimeSpan.Zero) return view.Configuration.Timing.Token;
+        return requested < MaxTimeout ? requested : MaxTimeout;
     }
 
     /// <summary>
@@ -79,6 +88,7 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
     private static GetStatus? StatusIn(HostedRequest request) =>
         (request as GetHealthFacts)?.Status ?? request as GetStatus;
 
+    /// <summary>Whether the reports of all members are complete, and newer than that round. The head of the view, which is its coordinator, needs no query.</summary>
     private bool HasReportsAfter(long round) => snapshot.IsWhole && (view.IsHead || snapshot.Rounds > round);
 
     private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)

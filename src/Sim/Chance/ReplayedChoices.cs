@@ -55,6 +55,7 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
         public long Next(long count)
         {
             if (IsAtEnd) throw new DivergedException($"{Name} wants more than the {Read} choices that it made");
+            // The lowest bit says whether a new number of alternatives follows, and the other bits are the choice.
             var word = Take();
             if ((word & 1) != 0) _lastCount = (long)Take();
             if (_lastCount != count)

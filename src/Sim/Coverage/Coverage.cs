@@ -47,12 +47,16 @@ public sealed class Coverage(Testbed testbed)
         Add(_faults, other._faults);
         Add(_states, other._states);
         Add(_messages, other._messages);
-        if (other._pairs is { } pairs) (_pairs ??= new(testbed.Features)).Add(pairs);
+        if (other._pairs is not { } pairs) return;
+        _pairs ??= new(testbed.Features);
+        _pairs.Add(pairs);
     }
 
     internal void CountFeatures(IReadOnlyList<int> places)
     {
-        if (places.Count > 0) (_pairs ??= new(testbed.Features)).Add(places);
+        if (places.Count == 0) return;
+        _pairs ??= new(testbed.Features);
+        _pairs.Add(places);
     }
 
     internal void Count(Probe? probe)

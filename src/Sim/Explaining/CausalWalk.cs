@@ -62,7 +62,8 @@ internal sealed class CausalWalk(RecordedRun run)
             foreach (var recorded in run.Recording.CausesOf(start))
             {
                 if (!_passed.Add(recorded.Number)) break;
-                if (!IsPlainBeat(recorded, effect) && Note(recorded)) break;
+                var stopsHere = !IsPlainBeat(recorded, effect) && Note(recorded);
+                if (stopsHere) break;
                 // An action of the scenario is a root cause, whatever it waited for.
                 if (_actions.Contains(recorded.Number)) break;
                 effect = recorded;
@@ -206,6 +207,7 @@ internal sealed class CausalWalk(RecordedRun run)
         _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, weight));
     }
 
+    /// <summary>Adds a clue if the node has lost contact with peers, and queues the causes. Returns true if a liveness timer detected that loss.</summary>
     private bool NoteSilence(RecordedEvent recorded, RecordedStep step, ConnectivityChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// the faults that were active.
 /// </summary>
 /// <param name="Id">The id of the claim or invariant that failed.</param>
-/// <param name="Kind">Null if it was Ocf itself that broke.</param>
+/// <param name="Kind">The kind of claim or invariant; null if the failure is an internal error of Ocf.</param>
 /// <param name="Event">The number of the event in which it failed.</param>
 /// <param name="Nodes">The nodes that the failure and its causes are about.</param>
 /// <param name="Chain">The failure and its causes, latest first; each line is explained by the next.</param>

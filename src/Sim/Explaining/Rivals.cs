@@ -15,7 +15,9 @@ internal static class Rivals
         var now = run.EventAt(number).Time;
         foreach (var active in run.Recording.Active[resource])
         {
-            if (active.Node == starting || active.From > now || (active.Until >= 0 && active.Until <= now)) continue;
+            // An interval that has not ended has a negative end time.
+            var hasEnded = active.Until >= 0 && active.Until <= now;
+            if (active.Node == starting || active.From > now || hasEnded) continue;
             var started = run.LastKeyEvent(
                 number, change => change.Node == active.Node && change.Time == active.From
                     && change.What is ResourceChanged { How: ResourceChange.Start });

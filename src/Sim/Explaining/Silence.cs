@@ -42,8 +42,10 @@ internal static class Silence
         var since = run.EventAt(number).Time - Memory * run.Scenario.Cluster.Timing.Token.Ticks;
         return
         [
-            .. run.Recording.Lost.Where(packet => packet.Number <= number && packet.Time >= since
-                && ((packet.From == one && packet.To == other) || (packet.From == other && packet.To == one))),
+            .. run.Recording.Lost.Where(packet => packet.Number <= number && packet.Time >= since && IsBetween(packet)),
         ];
+
+        bool IsBetween(LostPacket packet) =>
+            (packet.From == one && packet.To == other) || (packet.From == other && packet.To == one);
     }
 }

@@ -26,8 +26,10 @@ public sealed record NodeMoment(NodeId Node, string Name, IReadOnlyList<StateSec
     {
         foreach (var before in Sections)
             foreach (var line in before.Lines)
-                if (later.ValueOf(before.Name, line.Name) is var now && now != line.Value)
-                    yield return new StateChange(Name, before.Name, line.Name, line.Value, now);
+            {
+                var now = later.ValueOf(before.Name, line.Name);
+                if (now != line.Value) yield return new StateChange(Name, before.Name, line.Name, line.Value, now);
+            }
         foreach (var after in later.Sections)
             foreach (var line in after.Lines)
                 if (ValueOf(after.Name, line.Name) is null)

@@ -38,9 +38,10 @@ public sealed class TraceReader
         var scenario = Line(TraceHead.Scenario);
         var seed = Parse(Line(TraceHead.Seed), NumberStyles.None);
         var search = Line(TraceHead.Search);
-        var slot = Line(TraceHead.Slot) is var given and not TraceHead.None
-            ? new TimeSpan(Math.Max(1, (long)(Parse(given, NumberStyles.None) & long.MaxValue)))
-            : (TimeSpan?)null;
+        var slotText = Line(TraceHead.Slot);
+        TimeSpan? slot = slotText == TraceHead.None
+            ? null
+            : new TimeSpan(Math.Max(1, (long)(Parse(slotText, NumberStyles.None) & long.MaxValue)));
         var hash = Parse(Line(TraceHead.Hash), NumberStyles.AllowHexSpecifier);
         var content = new TraceContent(Unpack());
         var text = content.Text();

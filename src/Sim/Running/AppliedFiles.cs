@@ -56,6 +56,7 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         Add(next, world.Edited[(int)earlier], _last);
     }
 
+    /// <summary>Records the stops, starts and restarts that the change implies as orders, so that the checkers accept them.</summary>
     private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
     {
         var orders = world.Truth.Orders;

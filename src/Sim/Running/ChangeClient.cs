@@ -21,11 +21,15 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     // By node: the incarnation that was last commanded to leave.
     private readonly int[] _askedToLeave = new int[world.Configuration.Nodes.Count];
+
+    // The file that waits to be applied, the one last copied to new nodes, and the one last sent.
     private SimFile? _wanted;
     private SimFile? _distributed;
     private SimFile? _sent;
     private SimCall? _call;
     private bool _isAtWork;
+
+    // Counts the requests, to choose the nodes round-robin.
     private int _turn;
 
     // The number of recoveries at the time the waiting file was written.
@@ -63,9 +67,10 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     {
         _isAtWork = _wanted is not null;
         if (_wanted is not { } file) return;
-        if (Rebased(file.Recipe.Edited, file.Recipe.Change) is var recipe && recipe != file.Recipe)
-            _wanted = file = world.Drafts.Add(recipe);
-        if (_revivals != world.Exemptions.Quorums.Revivals) _wanted = file = KeepingRecovery(file);
+        var recipe = Rebased(file.Recipe.Edited, file.Recipe.Change);
+        if (recipe != file.Recipe) file = world.Drafts.Add(recipe);
+        if (_revivals != world.Exemptions.Quorums.Revivals) file = KeepingRecovery(file);
+        _wanted = file;
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
         AskToLeave(removed);
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
@@ -98,6 +103,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     private void Send(SimFile file, SimNode node, NodeSet removed)
     {
+        // A file that adds nodes is first sent as a dry run. If it is acceptable, the new nodes get it, and it is sent again.
         var added = file == _distributed ? NodeSet.Empty : file.Cluster.AllNodes - world.Files[^1].AllNodes;
         var request = new ChangeConfiguration(
             file.Content, world.Files[^1].Agreed.Number, Timeout, MayForce(file, node), IsDryRun: !added.IsEmpty);

@@ -46,6 +46,7 @@ internal sealed class DatabaseOperator(
         else script.After(Pause, () => Send(order));
     });
 
+    /// <summary>Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when that is due, and orders an undo after a failure. A null task means a cancellation.</summary>
     private void Follow(DatabaseTask? task, bool hasMoved)
     {
         if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;
@@ -76,7 +77,8 @@ internal sealed class DatabaseOperator(
 
     private void Ask(ClientRequest request, Action<ClientAnswer?> then)
     {
-        if (++_requests > MaxRequests) return;
+        _requests++;
+        if (_requests > MaxRequests) return;
         SimNode[] ready =
         [
             .. world.Nodes.Where(node => node is { IsHealthy: true, Stack.Context.IsRemote: false }

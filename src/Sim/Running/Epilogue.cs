@@ -3,9 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The phase of a run after the scenario's last step. First every node is queried for all conditions (L10). Then, if L1
-/// granted an exemption because the cluster waits for an operator, a simulated operator applies the remedies that the
-/// status advises. Claims and meters end before this phase, so they see the cluster as the scenario left it.
+/// The phase of a run after the scenario's last step. First every node is queried for all conditions, which the invariant L10 checks. Then, if the liveness invariant L1 granted an exemption because the cluster waits for an operator, a simulated operator applies the remedies that the status advises. Claims and meters end before this phase, so they see the cluster as the scenario left it.
 /// </summary>
 /// <param name="isAtRest">
 /// False if a busy run has reached its time limit, when reports lag behind the actual state.
@@ -39,9 +37,11 @@ internal sealed class Epilogue(
         if (_lastRemedy is null)
         {
             // Wait first: an exemption may apply at once, and the cluster's own attempts would then go unchecked.
-            if (now - (_began ??= now) < OperatorInterval && invariants.IsServiceExcused()) return false;
+            _began ??= now;
+            if (now - _began.Value < OperatorInterval && invariants.IsServiceExcused()) return false;
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
+            // From here on L1 grants no exemption for a wait that an operator can end.
             world.Exemptions.ServedByOperator = ResourcesTestbed.Converges.Id;
             if (!invariants.LacksService()) return true;
             _lastRemedy = now;

@@ -15,8 +15,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         var file = world.Nodes[node.Index].Program.File;
         var known = file.FindResource(Aliases.In(file, world.Configuration.Resources[resource].Id));
         var from = truth.Resource(resource).PresentOn;
-        if (known < 0 || !facts.HasPower(node)
-            || (action == HandAction.Move && !(from.Count == 1 && IsLeftAlone(resource, from.Lowest))))
+        var isPossible = known >= 0 && facts.HasPower(node);
+        if (!isPossible || (action == HandAction.Move && !CanMove(resource, from)))
         {
             world.Report(node, CommandStory.NoEffect("by-hand", "the node is off, or the resource is not left alone"));
             return;
@@ -38,6 +38,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         truth.FaultChanged();
     }
 
+    private bool CanMove(int resource, NodeSet sources) => sources.Count == 1 && IsLeftAlone(resource, sources.Lowest);
+
     /// <summary>
     /// Whether the cluster leaves the resource alone, as a careful operator would first verify in the status of every
     /// node.
@@ -47,11 +49,18 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         var id = world.Configuration.Resources[resource].Id;
         var isWanted = facts.OperatorIntent.IsLeftAlone(world.Configuration.FindGroupWith(id), source)
             || world.Configuration.Properties.MaintenanceMode;
-        return isWanted && facts.Stable && world.Exemptions.Commands.Leaving.IsEmpty && world.Nodes.All(node =>
-            node is { IsHealthy: true, Stack: { Context.Configuration: var file } stack } && facts.Quorate(node.Id)
-            && facts.FaultlessSince(node.Id) is not null && facts.HasStorage(node.Id)
-            && file.Agreed.Number == world.Configuration.Agreed.Number
-            && stack.Of<IManager>() is var manager && file.FindGroupWith(Aliases.In(file, id)) is >= 0 and var group
-            && (!manager.IsManaged(group) || manager.Maintenance.Contains(source)));
+        var isQuiet = isWanted && facts.Stable && world.Exemptions.Commands.Leaving.IsEmpty;
+        return isQuiet && world.Nodes.All(node => LeavesAlone(node, id, source));
+    }
+
+    /// <summary>Whether the node is healthy and up to date, and treats the resource on the source as unmanaged.</summary>
+    private bool LeavesAlone(SimNode node, string id, NodeId source)
+    {
+        if (node is not { IsHealthy: true, Stack: { Context.Configuration: var file } stack }) return false;
+        if (!facts.Quorate(node.Id) || facts.FaultlessSince(node.Id) is null) return false;
+        if (!facts.HasStorage(node.Id) || file.Agreed.Number != world.Configuration.Agreed.Number) return false;
+        var manager = stack.Of<IManager>();
+        var group = file.FindGroupWith(Aliases.In(file, id));
+        return group >= 0 && (!manager.IsManaged(group) || manager.Maintenance.Contains(source));
     }
 }

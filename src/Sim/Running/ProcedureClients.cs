@@ -104,9 +104,9 @@ internal sealed class ProcedureClients(World world, Script script)
     private ProcedureGoal GoalOf(Client client)
     {
         var node = NodeContact.Of(client.Node, world.Configuration.Nodes[client.Node.Index]);
-        return client.Kind == ProcedureKind.RemoveNode ? ProcedureGoal.ToRemove(node.Name)
-            : client.Kind == ProcedureKind.AddNode ? new(client.Kind, node, OldKey: Newest.Keys[0])
-            : new(client.Kind, OldKey: Newest.Keys[^1]);
+        if (client.Kind == ProcedureKind.RemoveNode) return ProcedureGoal.ToRemove(node.Name);
+        if (client.Kind == ProcedureKind.AddNode) return new(client.Kind, node, OldKey: Newest.Keys[0]);
+        return new(client.Kind, OldKey: Newest.Keys[^1]);
     }
 
     private void OnAnswer(Client client, RunProcedure request, ChangeDecided? decided)
@@ -132,7 +132,9 @@ internal sealed class ProcedureClients(World world, Script script)
             : outcome == ChangeOutcome.Unknown ? CommandStory.InDoubt(command, why)
             : CommandStory.NoEffect(command, why));
         if (decided is { Outcome: ChangeOutcome.Committed }) JudgeDone(client.Node, request.Goal, decided);
-        if (isDone || outcome == ChangeOutcome.Refused || ++client.Attempts == MaxAttempts) _clients.Remove(client);
+        var isDecided = isDone || outcome == ChangeOutcome.Refused;
+        if (!isDecided) client.Attempts++;
+        if (isDecided || client.Attempts == MaxAttempts) _clients.Remove(client);
         else script.After(RetryDelay, () => Send(client));
     }
 

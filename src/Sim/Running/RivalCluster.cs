@@ -26,15 +26,21 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private readonly ComponentStory _story;
     private readonly SharedArbiters _arbiters;
     private Action<IStage>? _step;
+
+    // The time of the scheduled wake-up; -1 if there is none.
     private long _wakesAt = -1;
     private bool _isEntered;
+
+    // Whether this site's state concerned the checkers of the first world at the last check.
     private bool _hasMattered;
 
     /// <param name="actions">The run's log of actions.</param>
     public RivalCluster(
         World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
     {
-        (_home, _arbiters) = (home, new SharedArbiters(home, this));
+        var arbiters = new SharedArbiters(home, this);
+        _home = home;
+        _arbiters = arbiters;
         var cluster = parts.Configuration;
         var testbed = home.Options.Testbed;
         var options = new WorldOptions
@@ -91,7 +97,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         if (World.Truth.Changed != Aspect.None) Check();
         _isEntered = false;
         if (World.Simulation.NextTime is not { } next || (_wakesAt >= 0 && _wakesAt <= next)) return;
-        _home.Simulation.ScheduleAt(_wakesAt = next, new Occurrence(this, Code: 0, Number: next));
+        _wakesAt = next;
+        _home.Simulation.ScheduleAt(next, new Occurrence(this, Code: 0, Number: next));
     }
 
     /// <summary>Runs a single event of the other world, so that the checkers see each state.</summary>
@@ -99,7 +106,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     {
         if (occurrence.Number != _wakesAt) return;
         _wakesAt = -1;
-        Enter(_step ??= _ => World.Simulation.Step(World.Simulation.Now));
+        _step ??= _ => World.Simulation.Step(World.Simulation.Now);
+        Enter(_step);
     }
 
     /// <summary>This cluster as a rival for one ticket.</summary>
@@ -129,6 +137,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{change.Text}"));
     }
 
+    /// <summary>Cuts this site off from the arbiters, crashes it, or has it take the ticket by force. Returns the action that undoes that.</summary>
     private Action Do(RivalAct act, string ticket)
     {
         var nodes = World.Configuration.AllNodes;

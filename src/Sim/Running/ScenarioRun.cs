@@ -49,6 +49,8 @@ internal sealed class ScenarioRun
     private Epilogue? _epilogue;
     private Ending? _ending;
     private TimeSpan _limit;
+
+    // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run with applications still had work to do.
     private long _lastChange;
     private long _calmSince;
     private long _lastIncomplete;
@@ -95,7 +97,11 @@ internal sealed class ScenarioRun
         };
         _steps = new StepDriver(scenario.Steps, _stage, _judge);
         _commands = new CommandClients(_stage, scenario.Workloads);
-        if (options.Record) _world.Simulation.Recorder = _recorder = new Recorder(_world);
+        if (options.Record)
+        {
+            _recorder = new Recorder(_world);
+            _world.Simulation.Recorder = _recorder;
+        }
         if (options.OnKeyEvent is { } listener) _world.Chronicle.EventAdded += change => listener(change, _facts);
     }
 
@@ -230,9 +236,13 @@ internal sealed class ScenarioRun
 
     // Claims ignore the initial boot, so that 'always: up(n1)' can hold. That boot is over for a node that a step has
     // powered off, and for all nodes as soon as the cluster starts or fences anything.
-    private bool HasBegun() => _hasBegun = _hasBegun
-        || !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
-        || _world.Truth.Touched.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
+    private bool HasBegun()
+    {
+        if (_hasBegun) return true;
+        _hasBegun = !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
+            || _world.Truth.Touched.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
+        return _hasBegun;
+    }
 
     // Some claims are decided by time alone, so schedule an observation at their deadline even if nothing else happens.
     private void WatchDeadline()
@@ -253,9 +263,7 @@ internal sealed class ScenarioRun
         if (now >= _limit.Ticks)
             return _epilogue is not null || _options.Observer is not null || !AreStepsOver
                 || !IsComplete(now) || !TryBeginEpilogue(now);
-        if (_end < 0 && _options.StopAtFailure
-            && (_invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed)))
-            _end = now + _options.Aftermath.Ticks;
+        if (_end < 0 && _options.StopAtFailure && HasFailed(now)) _end = now + _options.Aftermath.Ticks;
         if (_end >= 0 && now >= _end) return true;
         if (now < _nextEndCheck || _epilogue is { IsPolling: true }) return false;
         _nextEndCheck = now + EndCheckInterval;
@@ -266,6 +274,9 @@ internal sealed class ScenarioRun
         if (_advancePrograms is not null && !(AreStepsOver && IsComplete(now))) _lastIncomplete = now;
         return AreStepsOver && IsSettled(now) && !TryBeginEpilogue(now);
     }
+
+    private bool HasFailed(long now) =>
+        _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed);
 
     /// <summary>
     /// Starts the epilogue if the run needs one. It is skipped, for example, for a rehearsal, which shows the last

@@ -18,6 +18,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public OperatorIntent Intents => facts.OperatorIntent;
 
+    // The kill callback does not short-circuit, so that both kinds of client are killed.
     public IClusterEditor Editor =>
         field ??= new EditedCluster(world.Edited[0], Changes.Apply, () => Changes.Kill() | _procedures.Kill());
 

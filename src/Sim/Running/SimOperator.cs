@@ -18,7 +18,11 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
     public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
         var about = OperatorIntent.SettingKeyOf(action, node, subject);
-        if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new SubjectCommands());
+        if (!_matters.TryGetValue(about, out var matter))
+        {
+            matter = new SubjectCommands();
+            _matters.Add(about, matter);
+        }
         matter.Open.RemoveAll(given => given.IsOver);
         facts.OperatorIntent.Add(
             action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
@@ -51,6 +55,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         _ => true,
     };
 
+    /// <summary>Waits for a node that can receive the command, sends it, and then waits for the outcome. It repeats the command if that failed, or once older attempts at other nodes have ended.</summary>
     private void Give(Order order) => script.When(
         () => !order.IsWanted || FindListener(order) is not null,
         () =>
@@ -71,7 +76,11 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
             // A switchover is never repeated: it applies only to this moment, and leaves no lasting setting to restore.
             if (OperatorActionKind.Of(command.Action).IsSwitchover) return;
             overtaken.RemoveAll(each => each.Command == given.Command);
-            foreach (var each in overtaken) each.IsAwaited = given.IsAwaited = true;
+            foreach (var each in overtaken)
+            {
+                given.IsAwaited = true;
+                each.IsAwaited = true;
+            }
             script.When(() => !order.IsWanted || given.IsOver || !listener.IsHealthy, () =>
             {
                 if (!order.IsWanted || !ReferenceEquals(order.Last, given)) return;

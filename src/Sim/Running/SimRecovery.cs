@@ -7,6 +7,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>Sends the requests of <c>ocf cluster recover</c> and <c>backup</c>, and writes a restored store.</summary>
+/// <remarks>The callback of each operation receives null on success, and otherwise the reason for the failure.</remarks>
 internal sealed class SimRecovery(World world, AppliedFiles applied, Script script) : IRecoveryActs
 {
     private const string NoAnswer = "the node ended before it answered";
@@ -16,6 +17,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
 
     public bool HasBackup => _backup is not null;
 
+    /// <summary>Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second carries it out.</summary>
     public void Recover(NodeId node, NodeSet lost, Action<string?> then) =>
         Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {
@@ -48,7 +50,8 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     public void Restore(NodeId node, Action<string?> then)
     {
         Invariant.That(_backup is not null);
-        var ((parts, file), machine) = (_backup.Value, world.Nodes[node.Index]);
+        var (parts, file) = _backup.Value;
+        var machine = world.Nodes[node.Index];
         var restoration = new Restoration(parts, machine.Date);
         var why = file.Cluster.AllNodes.Contains(node) ? restoration.Objection : "the backup has no such node";
         if (why is null)

@@ -11,6 +11,10 @@ namespace Ocf.Sim;
 /// <param name="reduce">False tries every order, to measure what the reduction saves.</param>
 internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 {
+    /// <summary>The depth once the window is over. It lies beyond the path, so later inputs are recorded at no choice point.</summary>
+    private const int PastWindow = int.MaxValue;
+
+    // The choice points of the current order, and how many of them the current run has passed.
     private readonly List<Fork> _path = [];
     private int _depth;
 
@@ -19,17 +23,19 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
+        // The argument 'shared' says whether the previous input touched shared state, so it belongs to the previous choice.
         if (_depth > 0 && _depth <= _path.Count) _path[_depth - 1].RecordShared(shared);
         if (!Window.HasBegun(now)) return 0;
         if (Window.IsOver(now))
         {
-            _depth = int.MaxValue;
+            _depth = PastWindow;
             return 0;
         }
 
         if (due.Count > 1) Window.OnRace(now);
         if (_depth == _path.Count) _path.Add(new Fork([.. due], Asleep()));
-        var fork = _path[_depth++];
+        var fork = _path[_depth];
+        _depth++;
         Invariant.That(fork.Due.Count == due.Count);
         if (fork.IsExhausted) throw new RedundantRunException();
         return fork.Chosen;
@@ -48,8 +54,11 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
     /// <summary>A choice point: a state in which inputs are due, and which of them have been tried.</summary>
     private sealed class Fork
     {
+        // The sleep set: inputs that need not be tried here, because an equivalent order has been explored.
         private readonly List<DueInput> _asleep;
         private readonly List<bool> _tried;
+
+        // Whether the chosen input touched shared state. That is assumed until the run reports otherwise.
         private bool _shared = true;
 
         public Fork(List<DueInput> due, List<DueInput> asleep)
@@ -80,6 +89,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
             return !IsExhausted;
         }
 
+        /// <summary>The sleep set of the next choice point: the sleeping inputs that are independent of the chosen one.</summary>
         public List<DueInput> StillAsleep() =>
             _shared ? [] : [.. _asleep.Where(sleeper => sleeper.Node != Due[Chosen].Node)];
     }

@@ -27,7 +27,13 @@ internal sealed class PriorityOrder : IDeliveryOrder
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
         if (due.Count == 1) return 0;
-        if (_falls.Contains(_choices++)) _priorities[due[Highest(due)].Lane] = --_lowest;
+        var isChangePoint = _falls.Contains(_choices);
+        _choices++;
+        if (isChangePoint)
+        {
+            _lowest--;
+            _priorities[due[Highest(due)].Lane] = _lowest;
+        }
         return Highest(due);
     }
 
@@ -42,8 +48,9 @@ internal sealed class PriorityOrder : IDeliveryOrder
 
     private long PriorityOf(int lane)
     {
-        if (!_priorities.TryGetValue(lane, out var priority))
-            _priorities.Add(lane, priority = _random.Below(uint.MaxValue));
+        if (_priorities.TryGetValue(lane, out var priority)) return priority;
+        priority = _random.Below(uint.MaxValue);
+        _priorities.Add(lane, priority);
         return priority;
     }
 }

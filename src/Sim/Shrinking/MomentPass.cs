@@ -23,6 +23,7 @@ internal static class MomentPass
     public static void Run(Trials trials)
     {
         var count = Moments(trials.File).Count;
+        // First round all times together, then shorten each gap, and then round each time alone.
         foreach (var grain in Grains)
             if (trials.Try(Move(trials.File, (_, at) => Readable.Round(at, grain))))
                 break;
@@ -70,6 +71,7 @@ internal static class MomentPass
     private static TimeSpan? TimeOf(YamlPlace place)
     {
         if (place is not { Keys: ["steps", .., "at"], Node: YamlScalar scalar }) return null;
+        // The parser returns an error text, or null on success.
         return TimeText.Read(scalar.Value, out var at) is null ? at : null;
     }
 }

@@ -23,6 +23,7 @@ internal static class TimePass
             // Skip the mean gap, because a shorter one means more faults.
             if (place.Key == "mean-gap") continue;
             if (place.Node is not YamlScalar { IsPlain: true } scalar) continue;
+            // The parser returns an error text if the value is not a duration.
             if (DistributionText.Read(scalar.Value, out var span) is not null) continue;
             foreach (var simpler in Simpler(span))
                 if (trials.Try(YamlPlaces.Replace(trials.File, place, MappingBuilder.Word(TimeText.Write(simpler)))))

@@ -18,16 +18,22 @@ internal sealed class EventQueue
     /// <summary>How many keys move from the heap into an empty row. The rest of the row is left for packets.</summary>
     private const int Refill = 8;
 
-    // The next event is the last of the row.
+    // The row is sorted latest first, so the next event is its last element.
     private readonly EventKey[] _row = new EventKey[MaxRow];
     private readonly EventHeap _heap = new();
+
+    // By slot: the contents of an event, and the number of the event that scheduled it.
     private Occurrence[] _slab = new Occurrence[256];
     private long[] _causes = new long[256];
+
+    // A stack of the slots that can be reused.
     private int[] _free = new int[256];
     private int _rowCount;
     private int _freeCount;
     private int _slabCount;
     private long _sequence;
+
+    // The slot of the last popped event, which the caller may still be reading; -1 before the first.
     private int _popped = -1;
 
     public int Count => _rowCount + _heap.Count;
@@ -61,8 +67,7 @@ internal sealed class EventQueue
     }
 
     /// <summary>
-    /// Removes and returns all events that match <paramref name="chosen"/>, in the order in which they would have
-    /// happened.
+    /// Removes and returns all matching events, in the order in which they would have happened.
     /// </summary>
     public List<(long Time, Occurrence Occurrence)> Remove(Predicate<Occurrence> chosen)
     {

@@ -14,6 +14,7 @@ internal sealed class NodeClock
 
     private const long Million = 1_000_000;
 
+    // At the virtual time _virtualBase, the monotonic clock showed _localBase.
     private long _virtualBase;
     private long _localBase;
     private int _frozen;

@@ -90,8 +90,9 @@ internal sealed class Simulation(SlotOrder? order = null)
     // Collects the earliest node inputs into the slot. Stops at any other event, so that it keeps its place among them.
     private bool GatherSlot(SlotOrder slot, long limit)
     {
-        while (_queue.Count > 0 && _queue.NextTime <= limit && (slot.Count == 0 || _queue.NextTime == Now))
+        while (_queue.Count > 0 && _queue.NextTime <= limit)
         {
+            if (slot.Count > 0 && _queue.NextTime != Now) break;
             if (!_queue.Next.Part.IsNode) return false;
             slot.Add(_queue.Pop(out var time, out var cause), cause);
             Now = time;

@@ -9,11 +9,16 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
 {
+    // The waiting inputs, as parallel lists: the events, their descriptions, and their causes.
     private readonly List<Occurrence> _ready = [];
     private readonly List<DueInput> _inputs = [];
-    private readonly List<DueInput> _due = [];
     private readonly List<long> _causes = [];
+
+    // The waiting inputs that may be next.
+    private readonly List<DueInput> _due = [];
     private long _lastId;
+
+    // Whether an event for a part that no single node owns has been scheduled since the last choice.
     private bool _shared;
 
     public int Count => _ready.Count;
@@ -88,6 +93,7 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
 
     private static DueInput InputOf(in Occurrence occurrence, long id)
     {
+        // A lane packs the node, the kind of input, and the sender, which is 0xff for a local input.
         var node = occurrence.Part.Owner is { } owner ? owner.Index : -1;
         var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : 0xff;
         return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from)

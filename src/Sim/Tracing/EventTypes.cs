@@ -24,8 +24,11 @@ internal sealed class EventTypes(Testbed testbed)
     public EventType Of(Event @event)
     {
         var type = @event.GetType();
+        // Fibonacci hashing: multiply by 2^64 divided by the golden ratio, and keep the top bits.
         ref var recent = ref _recent[unchecked((ulong)type.TypeHandle.Value * 0x9e3779b97f4a7c15) >> 64 - RecentBits];
-        return ReferenceEquals(recent?.Type, type) ? recent : recent = Find(type, @event);
+        if (ReferenceEquals(recent?.Type, type)) return recent;
+        recent = Find(type, @event);
+        return recent;
     }
 
     private EventType Find(Type type, Event @event)
@@ -33,6 +36,8 @@ internal sealed class EventTypes(Testbed testbed)
         if (_all.TryGetValue(type, out var known)) return known;
         var tag = @event is Message message ? message.Tag : -1;
         var probes = testbed.Observed.GetValueOrDefault(type);
-        return _all[type] = new EventType(type, StableHash.Of(type.Name), tag, probes);
+        var created = new EventType(type, StableHash.Of(type.Name), tag, probes);
+        _all[type] = created;
+        return created;
     }
 }

@@ -39,6 +39,7 @@ public sealed class Trace
     internal void World(long time, string kind, NodeId? node, string text)
     {
         if (_window is not null && _window.Wants(Entries)) _window.World(Entries, time, kind, node, text);
+        // The value 0xff stands for no node, and for no component.
         Add(time, (ulong)(node?.Index ?? 0xff) << 8 | 0xff, StableHash.Of(kind), StableHash.Of(text));
     }
 
@@ -48,6 +49,7 @@ public sealed class Trace
     private void Add(long time, ulong place, ulong kind, ulong digest)
     {
         Hash = StableHash.Mix(StableHash.Mix(Hash, (ulong)time ^ place << 48), kind ^ digest);
-        if (++Entries % CheckpointEvery == 0) _checkpoints.Add(Hash);
+        Entries++;
+        if (Entries % CheckpointEvery == 0) _checkpoints.Add(Hash);
     }
 }

@@ -37,6 +37,7 @@ internal sealed class AppendTransaction(
         if (_id == "" && response.Id != "")
         {
             _id = response.Id;
+            // Work schedules the next call of OnWake after a random time.
             workload.Work(this, random);
             return;
         }
@@ -50,7 +51,9 @@ internal sealed class AppendTransaction(
     public void OnWake()
     {
         if (_isOver) return;
-        if (_steps-- == 0 || !node.IsRunning) Ended();
+        var dies = _steps == 0;
+        _steps--;
+        if (dies || !node.IsRunning) Ended();
         else if (parts.FirstOrDefault(part => !part.IsRead) is { } unread) Read(unread);
         else if (_orders.TryDequeue(out var order)) CarryOut(order);
         else Report();

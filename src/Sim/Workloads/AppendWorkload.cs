@@ -36,7 +36,8 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
             _history.RolledBack(value);
-        if (++_ends % EndsBetweenChecks == 0) Judge();
+        _ends++;
+        if (_ends % EndsBetweenChecks == 0) Judge();
     }
 
     protected override void BeginOn(SimNode node, RandomSource random)

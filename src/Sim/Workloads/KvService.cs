@@ -38,7 +38,14 @@ internal sealed class KvService(World world, IReadOnlyList<int> resources, int k
         request.IsDone = true;
         ref var cached = ref copy.Memory[request.Key];
         request.IsRefused = request.Function == KvFunction.Cas && cached != request.Expected;
-        if (request.Function == KvFunction.Read) request.Result = cached;
-        else if (!request.IsRefused) cached = _storage[request.Key] = request.Given;
+        if (request.Function == KvFunction.Read)
+        {
+            request.Result = cached;
+        }
+        else if (!request.IsRefused)
+        {
+            _storage[request.Key] = request.Given;
+            cached = request.Given;
+        }
     }
 }

@@ -60,7 +60,14 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         if (_isOver) return;
         if (_isPurging) Purge();
         else if (_isOrphan) Begin();
-        else if (_left-- > 0) Convert(plan.DrawMode(random));
+        else ConvertOrFinish();
+    }
+
+    private void ConvertOrFinish()
+    {
+        var converts = _left > 0;
+        _left--;
+        if (converts) Convert(plan.DrawMode(random));
         else if (_willDie && plan.IsPersistent) LeaveOrphan();
         else if (_willDie) End(isClean: false);
         else if (LockRights.Of(_mode ?? LockMode.Null).WritesAlone) Convert(LockMode.Null);
@@ -224,7 +231,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
         public Sentinel(LockClient client, SimNode node)
         {
-            (_client, _node, _call) = (client, node, node.Clients.Connect(this));
+            _call = node.Clients.Connect(this);
+            _client = client;
+            _node = node;
             client.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, Text: "", Owner: "") { Call = _call });
         }
 

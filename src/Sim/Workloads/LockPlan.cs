@@ -52,9 +52,13 @@ internal sealed record LockPlan(
         };
     }
 
-    public LockMode DrawMode(RandomSource random) => IsCalm && random.Below(4) > 0
-        ? random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Null
-        : (LockMode)random.Below(6);
+    public LockMode DrawMode(RandomSource random)
+    {
+        const int ModeCount = 6;
+        var isQuiet = IsCalm && random.Below(4) > 0;
+        if (!isQuiet) return (LockMode)random.Below(ModeCount);
+        return random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Null;
+    }
 
     /// <summary>
     /// Returns the request for the lockspace or the parent lock. The number of the call gives the level, from 1.

@@ -41,7 +41,9 @@ internal sealed class LockTransaction(
             return;
         }
 
-        Ledger.Granted(names[_taken++], this, node.Id, response);
+        var name = names[_taken];
+        _taken++;
+        Ledger.Granted(name, this, node.Id, response);
         workload.World.Truth.Changed |= Aspect.Operators;
         if (_taken < names.Count) AcquireNext();
         else workload.Work(this, random);

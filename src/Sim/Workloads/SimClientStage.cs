@@ -35,7 +35,9 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
     public List<EntryHolder> HoldersOf(string key)
     {
         world.Truth.Changed |= Aspect.Operators;
-        if (!world.Holders.TryGetValue(key, out var holders)) world.Holders.Add(key, holders = []);
+        if (world.Holders.TryGetValue(key, out var holders)) return holders;
+        holders = [];
+        world.Holders.Add(key, holders);
         return holders;
     }
 

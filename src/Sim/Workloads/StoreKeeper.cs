@@ -38,7 +38,9 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Ra
         if (_isOver) return;
         // Do not die while settling: clients that always die within 30 steps would never finish a longer list of
         // branches.
-        if ((_steps-- == 0 && !workload.IsSettling) || !node.IsRunning)
+        var dies = _steps == 0 && !workload.IsSettling;
+        _steps--;
+        if (dies || !node.IsRunning)
         {
             Ended();
             return;

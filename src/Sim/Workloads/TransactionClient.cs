@@ -71,7 +71,9 @@ internal sealed class TransactionClient(
     public void OnWake()
     {
         if (_isOver) return;
-        if (_steps-- == 0 || !node.HasPower)
+        var dies = _steps == 0;
+        _steps--;
+        if (dies || !node.HasPower)
         {
             End();
             return;

@@ -28,14 +28,16 @@ internal sealed class ScheduledPlan
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
-    // By the first of related resources: an action is under way that the schedule does not contain.
+    // Related resources, which constraints connect, share an entry at the index of the first of them. This one is true if an action is under way that the schedule does not contain.
     private readonly bool[] _isOvertaken;
 
-    // By the first of related resources: how many of their copies have yet to be probed.
+    // Indexed in the same way: how many copies of the related resources have yet to be probed.
     private readonly int[] _unprobed;
     private ClusterSchedule? _schedule;
     private Situation _situation;
     private bool _awaitsProbes;
+
+    // Whether some due steps were left out of the plan, because they are beyond the window of their queue.
     private bool _hasBacklog;
     private bool _hasProgressed;
 
@@ -69,7 +71,11 @@ internal sealed class ScheduledPlan
         _rules.BeginPlan(situation);
         // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
         var input = new PlanningInput(_model, situation, _plan.Losses);
-        if (_schedule?.Input.IsSameAs(input) != true) _steps.Load((_schedule = ClusterSchedule.Of(input)).Steps);
+        if (_schedule?.Input.IsSameAs(input) != true)
+        {
+            _schedule = ClusterSchedule.Of(input);
+            _steps.Load(_schedule.Steps);
+        }
         _steps.Reopen(UsesQueues() ? QueueOf : static _ => 0);
         FindOvertaken();
         Array.Clear(_unprobed);
@@ -203,6 +209,7 @@ internal sealed class ScheduledPlan
     private void AddNext(bool isWindowed = false)
     {
         var limit = _situation.Configuration.Properties.NodeActionLimit;
+        // The window is the limit plus some spare steps. It grows if the checks below remove as many steps as are spare.
         for (long spare = isWindowed ? 4 : int.MaxValue;;)
         {
             _plan.Actions.Clear();
@@ -237,6 +244,7 @@ internal sealed class ScheduledPlan
         foreach (var member in group.Members)
             if (member.Process.AtOnce > 0 || _situation.Table[step.Node, member.Index].FailCount > 0)
                 return 0;
+        // Each node has two queues: one for starts and one for stops.
         return 1 + 2 * step.Node.Index + (isStop ? 1 : 0);
     }
 
@@ -280,15 +288,18 @@ internal sealed class ScheduledPlan
 
     private void Explain(ResourceGroup group) => _plan.Obstacles[group.Index] = ObstacleOf(group);
 
+    /// <summary>Returns the first reason why the group does not run in full. Obstacles of its members come first.</summary>
     private Obstacle ObstacleOf(ResourceGroup group)
     {
         var members = group.Members;
         for (var i = 0; i < members.Count; i++)
-            if (ObstacleOf(members[i].Index) is { Kind: not ObstacleKind.None } obstacle)
-                return obstacle.Kind == ObstacleKind.WaitsForAction
-                    && (PlacementLock.Delays(group, _situation) || LacksState(group))
-                    ? obstacle with { Kind = ObstacleKind.WaitsForState }
-                    : FailureBehind(obstacle, group) ?? obstacle;
+        {
+            if (ObstacleOf(members[i].Index) is not { Kind: not ObstacleKind.None } obstacle) continue;
+            var waitsForState = obstacle.Kind == ObstacleKind.WaitsForAction
+                && (PlacementLock.Delays(group, _situation) || LacksState(group));
+            if (waitsForState) return obstacle with { Kind = ObstacleKind.WaitsForState };
+            return FailureBehind(obstacle, group) ?? obstacle;
+        }
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(RunsInFull(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
         var enabled = _situation.EnabledMembersOf(group);

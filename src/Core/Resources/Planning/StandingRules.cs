@@ -39,8 +39,7 @@ internal enum NodeStanding
 }
 
 /// <summary>
-/// Decides the standing of each node, and so when a node outside the view is fenced (paper 4.4.3). The first row that
-/// fits decides. <c>docs/internals/standing.md</c> has the same table.
+/// Decides the standing of each node, and so when a node outside the view is fenced (paper 4.4.3). The first condition that holds decides. <c>docs/internals/standing.md</c> lists the same conditions as a table.
 /// </summary>
 internal static class StandingRules
 {
@@ -78,6 +77,7 @@ internal static class StandingRules
         if (!situation.Away.Contains(node)) return false;
         if (situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false }
             || situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
+        // Spare the node only if it is known what it has left running, and none of that is managed.
         foreach (var group in situation.Configuration.Groups)
         foreach (var member in group.Members)
             if (situation.IsManaged[group.Index] && situation.Detached.IsActiveOn(node, member.Id))

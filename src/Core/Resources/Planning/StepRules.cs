@@ -19,7 +19,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
 
     private readonly NodeLoad _load = new();
 
-    // For clones, by resource and by start or promotion: the nodes admitted in the current batch.
+    // For clones: the nodes admitted in the current batch. Starts are at index 2 * resource, and promotions at the next index.
     private NodeSet[]? _admitted;
 
     // The starts of instances of globally unique clones admitted in the current batch.
@@ -50,6 +50,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>The lost nodes that hold back a step of any resource that constraints relate to that one.</summary>
     public NodeSet RelatedHeldBackBy(int resource) => _relatedHeldBack[model.Related[resource]];
 
+    /// <summary>Whether the step may be sent. A step that passes is admitted to the batch, and counts against the steps that are checked after it.</summary>
     public bool MayOrder(in PlannedAction step)
     {
         var (resource, node, action) = step;
@@ -164,7 +165,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return false;
     }
 
-    /// <summary>Whether one more node may have the role, counting every node that might have it already.</summary>
+    /// <summary>Whether one more node may have the role, counting every node that might have it already. If so, the node is admitted. If only lost nodes are in the way, they are recorded as holding the resource back.</summary>
     private bool HasRoom(int resource, NodeId node, int most, NodeSet others, bool isPromotion = false)
     {
         Invariant.That(!others.Overlaps(plan.NotKnownOff)); // Lost nodes are counted separately.
@@ -179,8 +180,15 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         }
 
         var hasRoom = others.Count + lost.Count < most;
-        if (!hasRoom) HoldBack(resource, lost);
-        else if (most > 1) (_admitted ??= new NodeSet[2 * _heldBack.Length])[place] += node;
+        if (!hasRoom)
+        {
+            HoldBack(resource, lost);
+        }
+        else if (most > 1)
+        {
+            _admitted ??= new NodeSet[2 * _heldBack.Length];
+            _admitted[place] += node;
+        }
         return hasRoom;
     }
 
@@ -203,7 +211,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (group.Instance is null) return true;
         if (!InstanceLimits.AreKnownOn(node, group, situation)
             || InstanceLimits.FullFor(group, situation, _instances).Contains(node)) return false;
-        (_instances ??= []).Add((group.Index, node));
+        _instances ??= [];
+        _instances.Add((group.Index, node));
         return true;
     }
 
@@ -212,6 +221,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     {
         var group = model.GroupOf(resource);
         if (group.Instance is not { Owner: var clone }) return true;
+        // Count the other instances that may be promoted: on a member, only on a lost node, and on this node.
         var certain = 0;
         var doubtful = 0;
         var here = 0;

@@ -18,7 +18,11 @@ internal sealed class StepsAhead(SchedulerModel model)
 
     // The ready steps by queue, in ascending order. The window never limits queue 0.
     private readonly List<List<int>> _queues = [];
+
+    // A buffer for the indexes of the steps that are returned next.
     private readonly List<int> _next = [];
+
+    // The finished steps whose successors have yet to be released.
     private readonly Stack<int> _finished = new();
     private Step[] _steps = [];
     private int _count;
@@ -34,12 +38,16 @@ internal sealed class StepsAhead(SchedulerModel model)
         Array.Fill(_lastOf, -1);
         for (var i = 0; i < steps.Length; i++)
         {
-            foreach (var first in steps[i].After) (_steps[first].Successors ??= []).Add(i);
-            if (steps[i].Resource is >= 0 and var own)
+            foreach (var predecessor in steps[i].After)
             {
-                _steps[i].Previous = _lastOf[own];
-                _lastOf[own] = i;
+                var successors = _steps[predecessor].Successors ??= [];
+                successors.Add(i);
             }
+
+            var resource = steps[i].Resource;
+            if (resource < 0) continue;
+            _steps[i].Previous = _lastOf[resource];
+            _lastOf[resource] = i;
         }
     }
 
@@ -143,26 +151,38 @@ internal sealed class StepsAhead(SchedulerModel model)
             // A probe on a node that has just joined is no reason to hold the recovery of other instances.
             step.FollowsChange = false;
             foreach (var index in step.After)
-                step.FollowsChange |= _steps[index] is var first
-                    && (first.FollowsChange || (first.Action != AgentAction.Monitor && IsOpen(first)));
+            {
+                var before = _steps[index];
+                step.FollowsChange |= before.FollowsChange || (before.Action != AgentAction.Monitor && IsOpen(before));
+            }
             if (step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote } && IsOpen(step)
                 && situation.UnderWay(step.Resource, step.Node) == step.Action)
                 byRelated[model.Related[step.Resource]] = true;
         }
     }
 
+    /// <summary>Queues a step whose predecessors are done. A pseudo-action, or a step that is done already, finishes at once.</summary>
     private void OnFree(int index)
     {
-        if (!IsOpen(_steps[index])) _finished.Push(index);
-        else if (_steps[index].Queue is >= 0 and var own) _queues[own].Insert(~_queues[own].BinarySearch(index), index);
+        if (!IsOpen(_steps[index]))
+        {
+            _finished.Push(index);
+        }
+        else if (_steps[index].Queue >= 0)
+        {
+            var queue = _queues[_steps[index].Queue];
+            queue.Insert(~queue.BinarySearch(index), index);
+        }
     }
 
     private void FreeSuccessors()
     {
         while (_finished.TryPop(out var index))
             foreach (var then in _steps[index].Successors ?? [])
-                if (--_steps[then].Awaited == 0)
-                    OnFree(then);
+            {
+                _steps[then].Awaited--;
+                if (_steps[then].Awaited == 0) OnFree(then);
+            }
     }
 
     private void Tally(AgentAction action, int change)
@@ -199,8 +219,10 @@ internal sealed class StepsAhead(SchedulerModel model)
 
         public List<int>? Successors { get; set; }
 
+        /// <summary>The index of the previous step of the same resource, or -1.</summary>
         public int Previous { get; set; }
 
+        /// <summary>The number of its queue; -1 for a probe or a pseudo-action, which is never sent.</summary>
         public int Queue { get; set; }
 
         /// <summary>Whether it waited for a step other than a probe when the plan was made.</summary>

@@ -17,7 +17,7 @@ internal sealed class ArbiterRoutes(TicketClient client)
     // By the name of an arbiter: why the last direct call has failed.
     private readonly SortedDictionary<string, string> _faults = new(StringComparer.Ordinal);
 
-    // By node index, in this view: see SharedTicket.Unreached.
+    // By node index, in this view: a bit for each arbiter that does not answer that peer.
     private readonly SortedDictionary<int, int> _peers = [];
 
     // By the id of this node's call: the peer and request for which it is relayed.
@@ -46,6 +46,7 @@ internal sealed class ArbiterRoutes(TicketClient client)
         _open.Add(open);
         effects.Ask(call);
         if (!_faults.ContainsKey(NameOf(call.Arbiter))) return;
+        // A peer that has not reported yet is assumed not to reach the arbiter.
         var bit = 1 << client.Ticket.Arbiters.ToList().IndexOf(call.Arbiter);
         var able = relays.Select(node => node)
             .Where(node => (_peers.GetValueOrDefault(node.Index, bit) & bit) == 0).ToList();
@@ -76,9 +77,9 @@ internal sealed class ArbiterRoutes(TicketClient client)
 
     public void OnReply(Instant now, ArbiterReply reply, ViewId view, Effects effects)
     {
-        if (_relayed.Remove(reply.Id, out var asked) && asked.Wanted.View == view
-            && reply.Answer is TicketAnswer answer)
-            effects.Send(asked.From, new TicketRelayed(view, asked.Wanted.Call, answer));
+        var wasRelayed = _relayed.Remove(reply.Id, out var origin);
+        if (wasRelayed && origin.Wanted.View == view && reply.Answer is TicketAnswer answer)
+            effects.Send(origin.From, new TicketRelayed(view, origin.Wanted.Call, answer));
         if (_open.Find(each => each.Call.Id == reply.Id) is not { } open) return;
         if (reply.Answer is null)
         {

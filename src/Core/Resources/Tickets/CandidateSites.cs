@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class CandidateSites
 {
+    // By site: how much of the ticket's resources it could not run (see TicketUse), and when that report expires.
     private readonly SortedDictionary<string, (int Shortfall, Instant Until)> _sites = new(StringComparer.Ordinal);
 
     // A handover could overtake a command of release 0.2.0, so there are no candidates while such a node asks.
@@ -15,6 +16,7 @@ internal sealed class CandidateSites
 
     public void Note(Instant now, string site, TicketRequest request)
     {
+        // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it at zero.
         if (request.Silence == TimeSpan.Zero) _hiddenUntil = now + request.Reservation;
         else if (request.Stance != TicketStance.Watches)
             _sites[site] = (request.Shortfall, now + request.Silence + request.Silence);

@@ -26,8 +26,10 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     // When the term began here, or the quarantine ended.
     private Instant _openedAt = since;
 
-    // When the lessee last asked; and the present series of requests by other lessees of its site.
+    // When the lessee last asked. A lessee is the random id under which a site holds the ticket.
     private Instant _heardAt = since;
+
+    // The period in which a series of requests by other lessees of the holding site counts as a clone of that site.
     private (Instant From, Instant Until) _copy;
 
     // The last holder, if its last request reported that it cannot use the ticket.
@@ -46,6 +48,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
 
     public bool IsUnused(Instant now) => !Record.Term.IsGrant && now >= _reservedUntil;
 
+    /// <summary>Handles a request: ends the quarantine if it is over, adopts a newer term, releases or reserves the ticket, and stores the record if it has changed.</summary>
     public TicketAnswer Answer(Instant now, string site, TicketRequest request, Effects effects)
     {
         var before = Record;
@@ -103,28 +106,41 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     /// </summary>
     private void NoteLessee(Instant now, TicketRequest request)
     {
-        if (Record.Lessee == request.Lessee) _heardAt = now;
+        if (Record.Lessee == request.Lessee)
+        {
+            _heardAt = now;
+        }
         else if (request.Stance != TicketStance.Watches)
-            _copy = (now < _copy.Until ? _copy.From : now + request.Silence + request.Silence, now + request.Silence);
+        {
+            // A series of requests counts once it has lasted for two silence periods, and ends after a gap of one.
+            var countsFrom = now < _copy.Until ? _copy.From : now + request.Silence + request.Silence;
+            _copy = (countsFrom, now + request.Silence);
+        }
     }
 
     /// <summary>
     /// Whether the current reservation lets the sender have the ticket. A silent lessee may be isolated and still run
     /// the resources, so only a site that runs them itself may replace it.
     /// </summary>
-    private bool IsFreeFor(Instant now, string site, TicketRequest request) =>
-        Record.Holder == "" || IsHeldBy(site, request)
-        || (Record.Holder == site && request.Predecessor != 0 && request.Predecessor == Record.Lessee)
-        || (Record.Holder == site && request.Stance == TicketStance.Inherits && now - _heardAt >= request.Silence);
+    private bool IsFreeFor(Instant now, string site, TicketRequest request)
+    {
+        if (Record.Holder == "" || IsHeldBy(site, request)) return true;
+        if (Record.Holder != site) return false;
+        var succeedsLessee = request.Predecessor != 0 && request.Predecessor == Record.Lessee;
+        if (succeedsLessee) return true;
+        return request.Stance == TicketStance.Inherits && now - _heardAt >= request.Silence;
+    }
 
     /// <summary>
     /// Whether the sender may acquire the ticket. The site that an operator chose has one reservation time before any
     /// other may.
     /// </summary>
-    private bool MayAcquire(Instant now, string site, TicketRequest request) =>
-        Record is { IsQuarantined: false, Term.IsGrant: true } && IsFreeFor(now, site, request)
-        && (Record.Term.Site == site || Record.HeldIn == Record.Term || Record.Term.IsHandover
-            || (now >= _openedAt + _asked[site] && now >= _reservedUntil + _asked[site]));
+    private bool MayAcquire(Instant now, string site, TicketRequest request)
+    {
+        if (Record is not { IsQuarantined: false, Term.IsGrant: true } || !IsFreeFor(now, site, request)) return false;
+        var needsNoWait = Record.Term.Site == site || Record.HeldIn == Record.Term || Record.Term.IsHandover;
+        return needsNoWait || (now >= _openedAt + _asked[site] && now >= _reservedUntil + _asked[site]);
+    }
 
     /// <summary>
     /// Reserves the ticket for the sender. A late request, or one with shorter times, never shortens the reservation.

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>One arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.</summary>
-/// <param name="graceUntil">Until then resources of an earlier incarnation may go on without a lease.</param>
+/// <param name="graceUntil">Until this time, resources that an earlier incarnation started may keep running without a lease.</param>
 /// <param name="lessee">See <see cref="SiteLessees"/>.</param>
 internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil, ulong lessee)
 {
@@ -32,6 +32,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     // By node index: the last term in which that node was idle.
     private readonly SortedDictionary<int, TicketTerm> _idleIn = [];
     private Instant _graceUntil = graceUntil;
+
+    // The operator's grant or revocation that is under way, if any.
     private TicketChange? _change;
     private NodeSet _heirs;
 
@@ -115,10 +117,12 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     }
 
     /// <param name="awaitsPeers">A new coordinator may lack the lease that its members have.</param>
-    public TicketLease LeaseAt(Instant now, bool awaitsPeers) =>
-        now < Client.Lease.Until ? new(Id, Client.StateAt(now), Client.Lease.Until)
-        : now < _graceUntil ? new(Id, LeaseState.Pending, _graceUntil)
-        : new(Id, awaitsPeers ? LeaseState.Pending : LeaseState.None, Until: default);
+    public TicketLease LeaseAt(Instant now, bool awaitsPeers)
+    {
+        if (now < Client.Lease.Until) return new(Id, Client.StateAt(now), Client.Lease.Until);
+        if (now < _graceUntil) return new(Id, LeaseState.Pending, _graceUntil);
+        return new(Id, awaitsPeers ? LeaseState.Pending : LeaseState.None, Until: default);
+    }
 
     public TicketStatus StatusAt(Instant now)
     {
@@ -137,6 +141,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         if (Client.IsHeldByNamesake) return new(Id, TicketStatus.Elsewhere, holder, $"it is {Namesake}");
         if (!Client.Term.IsGrant)
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
+        // The time until a majority of the arbiters have ended their quarantine.
         var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         return new(Id, "vacant", Holder: "", wait > 0
             ? $"it is new to the arbiters, which lease it in {wait / TimeSpan.TicksPerSecond + 1} s"

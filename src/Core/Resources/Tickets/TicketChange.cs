@@ -19,9 +19,12 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     {
         if (client.IsAsking) return null;
         if (_proposed is { } proposed)
-            return client.Term == proposed ? new(OperatorOutcome.Done, Why: "")
-                : proposed.Precedes(client.Term) ? Refuse("another command has overtaken it; see 'ocf ticket list'")
-                : new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
+        {
+            if (client.Term == proposed) return new(OperatorOutcome.Done, Why: "");
+            if (proposed.Precedes(client.Term))
+                return Refuse("another command has overtaken it; see 'ocf ticket list'");
+            return new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
+        }
         if (_hasAsked && Judge() is { } answer) return answer;
         if (_hasAsked) _proposed = client.Propose(request.IsGrant);
         _hasAsked = true;
@@ -31,6 +34,7 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
 
     public static OrderAnswered Refuse(string why) => new(OperatorOutcome.Refused, why);
 
+    /// <summary>Checks the result of the first round. Returns the answer if the command is refused or has nothing to change, and null if a new term is to be proposed.</summary>
     private OrderAnswered? Judge()
     {
         if (client.Answers.Count < client.Ticket.Majority)
@@ -52,11 +56,13 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     /// Returns why the sites may not all have the same ticket, or null. If each arbiter has seen each site with the
     /// same count, all sites have the same arbiters.
     /// </summary>
-    private string? FindDoubt() =>
-        client.Faults is [var fault, ..] ? $"an arbiter does not answer ({ResourceStatus.Shortened(fault)})"
-        : client.Answers.FirstOrDefault(each => each.Unseen != "") is { } lacking
-            ? $"'{lacking.Unseen}' has not asked each arbiter for it with these sites and arbiters"
-        : client.Answers.FirstOrDefault(each => each.Differing != "") is { } other
-            ? $"'{other.Differing}' has another 'expire' or 'acquire-after'"
-        : null;
+    private string? FindDoubt()
+    {
+        if (client.Faults is [var fault, ..]) return $"an arbiter does not answer ({ResourceStatus.Shortened(fault)})";
+        if (client.Answers.FirstOrDefault(each => each.Unseen != "") is { } lacking)
+            return $"'{lacking.Unseen}' has not asked each arbiter for it with these sites and arbiters";
+        if (client.Answers.FirstOrDefault(each => each.Differing != "") is { } other)
+            return $"'{other.Differing}' has another 'expire' or 'acquire-after'";
+        return null;
+    }
 }

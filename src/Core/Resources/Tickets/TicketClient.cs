@@ -44,10 +44,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     public SiteLessees Lessees { get; private set; } = new(lessee);
 
-    /// <summary>See <see cref="TicketStance.Inherits"/>.</summary>
+    /// <summary>Whether the site has no lease, but still runs resources that an earlier incarnation started.</summary>
     public bool Inherits { get; set; }
 
-    /// <summary>See <see cref="TicketUse"/>.</summary>
+    /// <summary>How far this site falls short of running all of the ticket's resources; zero is best. See <see cref="TicketUse"/>.</summary>
     public int Shortfall { get; set; }
 
     /// <summary>The term in which this node has last completed a release.</summary>
@@ -102,10 +102,18 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         where named.Count >= Ticket.Majority
         select named.MaxBy(each => each.Shortfall);
 
-    public LeaseState StateAt(Instant now) =>
-        now >= Lease.Until ? LeaseState.None : Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
+    public LeaseState StateAt(Instant now)
+    {
+        if (now >= Lease.Until) return LeaseState.None;
+        return Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
+    }
 
-    public TicketTerm Propose(bool isGrant) => Newest = Newest.AfterCommand(isGrant ? site : "");
+    /// <summary>Begins a new term for an operator's grant or revocation. The next round sends it to the arbiters.</summary>
+    public TicketTerm Propose(bool isGrant)
+    {
+        Newest = Newest.AfterCommand(isGrant ? site : "");
+        return Newest;
+    }
 
     /// <summary>
     /// Proposes a handover to another site. Does nothing if a later term than the lease's is known, such as a
@@ -123,6 +131,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     {
         var ended = Lessees.Present;
         Lease = (Lease.Term, default);
+        // The bitwise complement gives a different id without needing new randomness.
         Lessees = new SiteLessees(~lessee);
         _round = null;
         _hasReserved = false;
@@ -157,10 +166,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var stance = duty == TicketDuty.Watch ? TicketStance.Watches
             : Inherits ? TicketStance.Inherits
             : TicketStance.Wants;
+        var maxSilence = new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2);
         var request = new TicketRequest(
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
-            Newest, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Present, stance,
-            new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2), Lessees.Predecessor, Shortfall);
+            Newest, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Present, stance, maxSilence,
+            Lessees.Predecessor, Shortfall);
         _hasReserved |= action == TicketAction.Acquire;
 
         // A renewal must finish within the lease: after a gap, its acceptance by a quarantined arbiter proves nothing.
@@ -243,6 +253,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var state = StateAt(now);
         var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewal;
+        // The holder goes first, then the site that the term names. Each rank waits two more vacant rounds.
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
         if (Term.IsGrant && _vacantRounds > 2 * rank && IsWanted()) return TicketAction.Acquire;
         if (duty == TicketDuty.Release && Answers.Any(each => IsOurs(each) && each.HeldIn.Precedes(Term)))
@@ -256,8 +267,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     private bool IsWanted()
     {
-        if (Inherits || (Term.Site == site && !Term.IsHandover && !IsMajority(each => each.HeldIn == Term)))
-            return true;
+        if (Inherits) return true;
+        var isGrantedHere = Term.Site == site && !Term.IsHandover;
+        if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
         return Shortfall < TicketUse.Unusable && Successor is null
             && !(Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall)));
     }

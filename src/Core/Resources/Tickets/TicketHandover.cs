@@ -26,6 +26,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     private static readonly TimeSpan ProvingTime = TimeSpan.FromMinutes(10);
 
     private TicketUse _use = new(client.Ticket.Id, Shortfall: 0);
+    // The last term in which the service has run for the proving time at this site.
     private TicketTerm _servedIn = TicketTerm.None;
     private Instant? _servingSince;
 
@@ -44,11 +45,16 @@ internal sealed class TicketHandover(string site, TicketClient client)
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
             return WouldNotAcquire.About(id, _use.Missing);
         if (state != LeaseState.Held || !_use.MayMove) return null;
-        return HeldInVain.About(
-            id, _use.Missing,
-            Streak >= MaxStreak ? $"after {MaxStreak} handovers in vain it stays here until it is revoked and granted"
-            : client.Successor is { } successor ? $"if that lasts, it goes to {successor}"
-            : "no other site is known to do better");
+        return HeldInVain.About(id, _use.Missing, DescribeOutlook());
+    }
+
+    private string DescribeOutlook()
+    {
+        if (Streak >= MaxStreak)
+            return $"after {MaxStreak} handovers in vain it stays here until it is revoked and granted";
+        return client.Successor is { } successor
+            ? $"if that lasts, it goes to {successor}"
+            : "no other site is known to do better";
     }
 
     public void OnShared(SharedTicket shared)
@@ -65,7 +71,8 @@ internal sealed class TicketHandover(string site, TicketClient client)
         _servingSince = isHeld && use.IsServing ? _servingSince ?? now : null;
         if (now - _servingSince >= ProvingTime) _servedIn = client.Term;
         if (!isHeld || use.IsServing || now - _outdone?.Last > client.Ticket.Expire) _outdone = null;
-        if (!isHeld || !mayAct || !use.MayMove || Streak >= MaxStreak || client.Successor is not { } successor) return;
+        var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;
+        if (!mayHandOver || client.Successor is not { } successor) return;
 
         // A short standby, or the election of a primary, is not worth a change of sites.
         var first = _outdone?.First ?? now;

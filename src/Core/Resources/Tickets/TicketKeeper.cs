@@ -30,6 +30,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private QuorumDecided? _decided;
     private readonly KnownStandings _standings = new();
     private NodeSet _detached;
+
+    // The ids of the tickets that the resource manager of this node last reported as idle, running and stopped.
     private IReadOnlyList<string> _idle = [];
     private IReadOnlyList<string> _running = [];
     private IReadOnlyList<string> _stopped = [];
@@ -124,10 +126,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 _detached = changed.Detached.Nodes;
                 break;
             case TicketsIdle idle:
-                _idle = idle.Tickets;
-                _running = idle.Running;
-                _stopped = idle.Stopped;
-                if (_decided is { Quorate: false }) EndLessees(effects);
+                OnTicketsIdle(idle, effects);
                 break;
             case TicketUsesChanged changed:
                 _uses = changed.Uses;
@@ -139,13 +138,13 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 OnReconfigured(changed.Next, effects);
                 break;
             case ArbiterReply reply:
-                foreach (var each in _tickets) each.Routes.OnReply(_now, reply, CurrentView, effects);
+                OnArbiterReply(reply, effects);
                 break;
             case TicketRelayWanted wanted when wanted.View == CurrentView:
-                if (!IsRemote) Find(wanted.Request.Ticket)?.Routes.OnWanted(input.From, wanted, ++_lastCall, effects);
+                OnRelayWanted(input.From, wanted, effects);
                 break;
             case TicketRelayed relayed when relayed.View == CurrentView:
-                foreach (var each in _tickets) each.Routes.OnRelayed(_now, relayed);
+                OnRelayed(relayed);
                 break;
             case TicketsShared shared when shared.View == _decided?.View.Id:
                 OnShared(input.From, shared, effects);
@@ -166,13 +165,39 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     private SiteTicket? Find(string id) => _tickets.Find(each => each.Id == id);
 
+    private void OnTicketsIdle(TicketsIdle idle, Effects effects)
+    {
+        _idle = idle.Tickets;
+        _running = idle.Running;
+        _stopped = idle.Stopped;
+        if (_decided is { Quorate: false }) EndLessees(effects);
+    }
+
+    private void OnArbiterReply(ArbiterReply reply, Effects effects)
+    {
+        foreach (var each in _tickets) each.Routes.OnReply(_now, reply, CurrentView, effects);
+    }
+
+    private void OnRelayWanted(NodeId from, TicketRelayWanted request, Effects effects)
+    {
+        if (IsRemote || Find(request.Request.Ticket) is not { } ticket) return;
+        _lastCall++;
+        ticket.Routes.OnWanted(from, request, _lastCall, effects);
+    }
+
+    private void OnRelayed(TicketRelayed relayed)
+    {
+        foreach (var each in _tickets) each.Routes.OnRelayed(_now, relayed);
+    }
+
     private void OnStarted(Started started)
     {
         _lessee = started.Entropy;
         foreach (var each in cluster.ArbitratedTickets)
             _tickets.Add(new SiteTicket(cluster.Name, each, _now + each.RestartGrace(cluster.Timing), _lessee));
         foreach (var ended in started.Records.OfType<EndedLesseesRecord>().SelectMany(each => each.Lessees))
-            Find(ended.Ticket)?.Client.Lessees.Predecessor = ended.Lessee;
+            if (Find(ended.Ticket) is { } ticket)
+                ticket.Client.Lessees.Predecessor = ended.Lessee;
     }
 
     /// <summary>
@@ -226,6 +251,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     private void OnShared(NodeId from, TicketsShared shared, Effects effects)
     {
+        // The echo is this node's own send time, which the peer returns. The peer measured its lease after that time.
         Instant? askedAt = shared.Echo is { } echo ? new Instant(echo) : null;
         // A view has one incarnation of this node, and so one clock.
         if (askedAt > _now || askedAt?.Ticks < 0)
@@ -253,14 +279,17 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         view, _now.Ticks, echo, isLast,
         [.. _tickets.Select(each => each.Share(_now, _idle.Contains(each.Id)))]);
 
-    /// <returns>Why not; null if the command has begun.</returns>
-    private string? TryBegin(ChangeTicket request) =>
-        Find(request.Ticket) is not { } ticket ? $"'tickets' in the cluster file has no '{request.Ticket}'"
-        : IsRemote ? "a remote node does not reach the arbiters; give the command on a member"
-        : request.IsGrant && _decided is not { Quorate: true } ? "this node has no quorum, and could not take it"
-        : ticket.TryBegin(request) ? null
-        : "another command for this ticket is under way; try again";
+    /// <returns>The reason for refusing the command; null if it has begun.</returns>
+    private string? TryBegin(ChangeTicket request)
+    {
+        if (Find(request.Ticket) is not { } ticket) return $"'tickets' in the cluster file has no '{request.Ticket}'";
+        if (IsRemote) return "a remote node does not reach the arbiters; give the command on a member";
+        if (request.IsGrant && _decided is not { Quorate: true })
+            return "this node has no quorum, and could not take it";
+        return ticket.TryBegin(request) ? null : "another command for this ticket is under way; try again";
+    }
 
+    /// <summary>Runs after each event: polls the arbiters, completes a shutdown of the site, shares and raises what has changed, and sets the timer.</summary>
     private void Advance(Effects effects)
     {
         var mayClose = true;
@@ -292,12 +321,19 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         }
 
         var leases = _tickets.Select(each => each.LeaseAt(_now, IsCoordinator && !_answered.Contains(Peers)));
-        if (!leases.SequenceEqual(_raised)) effects.Raise(new TicketLeasesChanged(_raised = [.. leases]));
+        if (!leases.SequenceEqual(_raised))
+        {
+            _raised = [.. leases];
+            effects.Raise(new TicketLeasesChanged(_raised));
+        }
         var next = _raised.Select(each => each.Until).Concat(_tickets.Select(each => each.Client.NextPoll))
             .Concat(_tickets.SelectMany(each => each.Routes.Deadlines))
             .Where(time => time > _now).DefaultIfEmpty().Min();
         if (next > _now && (next < _timerAt || _timerAt <= _now))
-            effects.After((_timerAt = next) - _now, new TicketTimer(next));
+        {
+            _timerAt = next;
+            effects.After(next - _now, new TicketTimer(next));
+        }
     }
 
     /// <returns>False while the members of a site that shuts down are to wait for the release of this ticket.</returns>
@@ -344,6 +380,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     /// </summary>
     private bool MayHaveLeaseWhileOff(NodeId node) => PairRules.StartsAlone(cluster)
         || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
+
+    /// <summary>The nodes that may still run resources of the ticket, because they are neither idle nor off.</summary>
 
     private NodeSet Undrained(SiteTicket ticket)
     {

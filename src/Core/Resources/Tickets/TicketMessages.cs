@@ -16,6 +16,7 @@ namespace Ocf.Resources;
 [Wire]
 internal readonly partial record struct TicketTerm(ulong Number, [Max(ArbitratedTicket.MaxName)] string Site)
 {
+    // The units of the bit fields in Number: commands from bit 40, handovers from bit 20, and the streak from bit 16.
     private const ulong CommandStep = 1UL << 40;
     private const ulong HandoverStep = 1UL << 20;
     private const ulong StreakStep = 1UL << 16;
@@ -24,6 +25,7 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
 
     public bool IsGrant => Site != "";
 
+    /// <summary>Whether a handover began this term. Low bits show that a command of release 0.2.0 came after it.</summary>
     public bool IsHandover => Number % CommandStep >= HandoverStep && Number % StreakStep == 0;
 
     /// <summary>The handovers in a row by sites that could not use the ticket.</summary>
@@ -48,7 +50,7 @@ internal enum TicketAction
     Query,
     Acquire,
 
-    /// <summary>The site has a lease, and uses the answer only if that lease lasts until then.</summary>
+    /// <summary>The site extends its lease. It uses the answer only if that arrives before the lease has expired.</summary>
     Renew,
 
     /// <summary>No node of the site uses a lease of an earlier term, and none will.</summary>
@@ -71,13 +73,13 @@ internal enum TicketStance
 /// <summary>A member's request to each arbiter of a ticket.</summary>
 /// <param name="Sites">The ticket's sites, sorted.</param>
 /// <param name="Arbiters">The number of the ticket's arbiters.</param>
-/// <param name="Reservation">For how long other sites are to be refused.</param>
+/// <param name="Reservation">How long the arbiter must refuse the ticket to other sites.</param>
 /// <param name="Newest">The greatest term that the sender knows. The arbiter adopts it.</param>
 /// <param name="Term">The term of the action.</param>
-/// <param name="Lessee">See <see cref="SiteLessees"/>; zero below protocol level 4.</param>
+/// <param name="Lessee">The random id under which the site holds the ticket (<see cref="SiteLessees"/>); zero below protocol level 4.</param>
 /// <param name="Silence">The time without a request after which a lessee is considered to have ended.</param>
 /// <param name="Predecessor">See <see cref="EndedLessee"/>; zero for none.</param>
-/// <param name="Shortfall">See <see cref="TicketUse"/>.</param>
+/// <param name="Shortfall">How far the site falls short of running the ticket's resources; see <see cref="TicketUse"/>.</param>
 [Wire(42, 0), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRequest(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -165,7 +167,7 @@ internal sealed partial record TicketsShared(
 /// <param name="IsIdle">None of its resources can be active on the sender.</param>
 /// <param name="Lessee">The lessee that the sender uses in its requests to the arbiters.</param>
 /// <param name="Inherits">The sender has just restarted, and has found its resources running.</param>
-/// <param name="HasServed">Its resources have run for long in that term.</param>
+/// <param name="HasServed">The ticket's resources have run long enough in this term to end a streak of handovers.</param>
 /// <param name="Unreached">A bit for each arbiter, in the file's order, that does not answer the sender.</param>
 [Wire]
 internal readonly partial record struct SharedTicket(

@@ -35,7 +35,7 @@ public sealed partial record TicketsListed(
 /// <summary>One arbitrated ticket.</summary>
 /// <param name="State">One of granted, releasing, elsewhere, vacant, revoked and unknown.</param>
 /// <param name="Holder">The site that has it; empty if none has, or that is unknown.</param>
-/// <param name="Detail">For people.</param>
+/// <param name="Detail">An explanation of the state, for people to read.</param>
 [Wire]
 public sealed partial record TicketStatus(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -50,7 +50,7 @@ public sealed partial record TicketStatus(
     internal const string Unknown = "unknown";
 }
 
-/// <summary>The component that keeps the arbitrated tickets, as the status reads it.</summary>
+/// <summary>Lets the status read the states of the arbitrated tickets from the component that keeps them.</summary>
 internal interface ITicketStates
 {
     IEnumerable<TicketStatus> Tickets { get; }

@@ -31,22 +31,24 @@ internal sealed class TicketService : IArbiterService
         if (request is not TicketRequest asked) return null;
         var site = caller.Cluster;
         var known = _tickets.GetValueOrDefault(asked.Ticket);
-        if (asked.Reservation <= TimeSpan.Zero || asked.Reservation > 3 * ArbitratedTicket.MaxTime
-            || asked.Silence < TimeSpan.Zero || asked.Silence > ArbitratedTicket.MaxTime
-            || asked.Newest.Precedes(asked.Term)) return new TicketRefused("the request is invalid");
+        if (IsInvalid(asked)) return new TicketRefused("the request is invalid");
         if (!asked.Sites.Contains(site) || known?.Record.Sites.Contains(site) == false)
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
         if (known is not null && known.Matches(asked)) return known.Answer(now, site, asked, effects);
+        // The sites or arbiters of a known ticket may be replaced only while the ticket is unused.
         if (known is not null && !(known.IsUnused(now) && asked.Newest == TicketTerm.None))
             return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
         if (known is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
             return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
 
         if (known is not null) Remove(known.Record, effects);
+        _lastSlot++;
         var record = new TicketRecord(
-            ++_lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
+            _lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, Holder: "", TicketTerm.None,
             TimeSpan.Zero, IsQuarantined: true);
-        return (_tickets[asked.Ticket] = new ServedTicket(now, record)).Answer(now, site, asked, effects);
+        var ticket = new ServedTicket(now, record);
+        _tickets[asked.Ticket] = ticket;
+        return ticket.Answer(now, site, asked, effects);
     }
 
     /// <summary>
@@ -65,6 +67,13 @@ internal sealed class TicketService : IArbiterService
     /// <summary>The tickets that this site holds, and that a clone of the site also asks for.</summary>
     public IEnumerable<string> ContestedAt(Instant now, string site) => _tickets.Values
         .Where(each => each.Record.Holder == site && each.HasCopyAt(now)).Select(each => each.Record.Ticket);
+
+    private static bool IsInvalid(TicketRequest request)
+    {
+        if (request.Reservation <= TimeSpan.Zero || request.Reservation > 3 * ArbitratedTicket.MaxTime) return true;
+        if (request.Silence < TimeSpan.Zero || request.Silence > ArbitratedTicket.MaxTime) return true;
+        return request.Newest.Precedes(request.Term);
+    }
 
     private void Remove(TicketRecord record, Effects effects)
     {

@@ -18,9 +18,14 @@ internal sealed class InstanceHealth(Resource resource, int number)
 {
     private const int ChecksInLimit = 4;
 
+    // For each monitor, the plain one first: one bit per recent result, set if it was bad, and why it last reported trouble.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
     private string? _reported;
+
+    // The generation in which the running start grace began; zero outside a start grace.
     private long _grace;
+
+    // The heartbeat checks since the last heartbeat.
     private int _silentChecks;
 
     /// <summary>See <see cref="HealthNoted.Instance"/>; null before the first report.</summary>

@@ -16,7 +16,10 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
 
     private static readonly TimeSpan Prompt = TimeSpan.FromMilliseconds(1);
 
+    // Grows with each change of the resource's state. A timer of an earlier generation is ignored.
     private long _generation;
+
+    // One bit for each monitor that is due. Bit 0 is the plain monitor.
     private uint _due;
     private uint _draws;
 
@@ -70,6 +73,7 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     public RecurringMonitor TakeNext()
     {
         Invariant.That(IsAnyDue);
+        // Prefer the first due monitor after the current one, and otherwise wrap around.
         var later = _due & (~1u << Current);
         Current = BitOperations.TrailingZeroCount(later != 0 ? later : _due);
         _due &= ~(1u << Current);
@@ -89,8 +93,10 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     private void Arm(int monitor, TimeSpan spread, Effects effects)
     {
         Invariant.That(spread <= this[monitor].Interval);
-        var draw = unchecked(((uint)number + ++_draws * (uint)(self.Index + 1)) * GoldenRatio);
-        var early = new TimeSpan(spread.Ticks / 1024 * (draw >> 22));
+        // The top 10 bits of a hash give a pseudo-random fraction of the spread, in 1024ths.
+        _draws = unchecked(_draws + 1);
+        var hash = unchecked(((uint)number + _draws * (uint)(self.Index + 1)) * GoldenRatio);
+        var early = new TimeSpan(spread.Ticks / 1024 * (hash >> 22));
         effects.After(this[monitor].Interval - early, new MonitorDue(number, _generation, monitor));
     }
 }

@@ -21,7 +21,13 @@ internal sealed class ResourceTraces
             if (follower.Resource == resource)
                 effects.Answer(follower.Call, new ResourceTraced(Exists: true, [entry]), isLast: false);
         if (!entry.IsFailure) return;
-        if (!_failures.TryGetValue(resource, out var failures)) _failures.Add(resource, failures = []);
+        if (!_failures.TryGetValue(resource, out var failures))
+        {
+            failures = [];
+            _failures.Add(resource, failures);
+        }
+
+        // Keep the first failure, and drop the oldest one after it.
         if (failures.Count == ResourceTraced.MaxEntries) failures.RemoveAt(1);
         failures.Add(entry);
     }

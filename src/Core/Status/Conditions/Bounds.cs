@@ -8,6 +8,7 @@ internal readonly record struct CountBounds(long Least, long Most)
     /// <summary>Null unless the range is a single number.</summary>
     public int? Exact => Least == Most && Least <= int.MaxValue ? (int)Least : null;
 
+    /// <summary>A count without an upper bound, which a maximum above <c>int.MaxValue</c> stands for.</summary>
     public static CountBounds AtLeast(long least) => new(least, int.MaxValue + 1L);
 
     /// <param name="count">Null if it is unknown.</param>

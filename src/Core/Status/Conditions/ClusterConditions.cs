@@ -7,8 +7,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Evaluates the conditions of <c>ocf query</c> and <c>ocf wait</c> about nodes from a status snapshot. An answer is
-/// null if the snapshot does not decide it, because a script acts on "true", and on the negation of "false". L10
-/// compares each answer with the actual state.
+/// null if the snapshot does not decide it, because scripts act on both "true" and "false". The invariant L10 compares each answer with the actual state.
 /// </summary>
 /// <remarks>
 /// This folder evaluates the conditions that scripts query and wait for. <c>ClusterConditions</c> covers nodes, and
@@ -66,8 +65,11 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 
     public int? LevelOf(NodeId node) => ViewOf(node)?.Level;
 
-    public bool? IsQuorate(NodeId node) =>
-        SummaryOf(node) is { IsMember: true } or { IsPending: true } ? Details.IsQuorate : KnowsCluster ? false : null;
+    public bool? IsQuorate(NodeId node)
+    {
+        if (SummaryOf(node) is { IsMember: true } or { IsPending: true }) return Details.IsQuorate;
+        return KnowsCluster ? false : null;
+    }
 
     public bool? IsStandby(NodeId node) => KnowsCluster ? SummaryOf(node).IsStandby : null;
 
@@ -77,8 +79,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public bool? IsFenced(NodeId node) => SummaryOf(node) switch
     {
         _ when snapshot.Facts.Fenced.Contains(node) => true,
-        // An earlier release has only the fencing history to go by. With a later one, the node has left, before or
-        // after that fencing.
+        // The node is offline and has been fenced at some time. For a snapshot of an earlier release, that history is the only evidence. A later release would have listed the node as fenced, so the node has left by itself, either before or after that fencing.
         { Condition: NodeCondition.Offline } when Details.View is not null && FencingOf(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.

@@ -48,19 +48,23 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         return isComplete ? CountBounds.Of(reported) : CountBounds.AtLeast(reported);
     }
 
-    private bool? IsActive(ResourceSummary resource, NodeSummary node) =>
-        InstanceOf(resource, node) is { } instance ? IfWithStorage(instance.IsActive, node)
-        : IsAccountedFor(node) || (resource.InClone is not { IsUnique: false } && HasReplaced(resource, node)) ? false
-        : null;
+    private bool? IsActive(ResourceSummary resource, NodeSummary node)
+    {
+        if (InstanceOf(resource, node) is { } instance) return IfWithStorage(instance.IsActive, node);
+        if (IsAccountedFor(node)) return false;
+        var runsOnlyOnce = resource.InClone is not { IsUnique: false };
+        return runsOnlyOnce && HasReplaced(resource, node) ? false : null;
+    }
 
     private bool? IsPromoted(ResourceSummary resource, NodeSummary node)
     {
         // Release 0.1.0 names neither agents nor clones.
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (InstanceOf(resource, node) is { } instance)
-            return instance.State == ResourceState.Promoted ? IfWithStorage(isActive: true, node)
-                : instance.State == ResourceState.Started || instance.IsActive == false ? false
-                : null;
+        {
+            if (instance.State == ResourceState.Promoted) return IfWithStorage(isActive: true, node);
+            return instance.State == ResourceState.Started || instance.IsActive == false ? false : null;
+        }
         var most = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
         return IsAccountedFor(node) || (most <= 1 && HasReplaced(resource, node)) ? false : null;
     }
@@ -75,10 +79,13 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// Whether the status lists everything that is not stopped on the node. An administrator who disables fencing has
     /// declared that a lost node runs nothing, and no fencing would ever resolve the doubt.
     /// </summary>
-    private bool IsAccountedFor(NodeSummary node) => node.Name == snapshot.Details.Node
-        || (node.IsMember ? node.HasReported
-            : node.IsUnclean ? snapshot is { Facts.IsFencingDisabled: true, Details.IsQuorate: true }
-            : snapshot.Details.View is not null);
+    private bool IsAccountedFor(NodeSummary node)
+    {
+        if (node.Name == snapshot.Details.Node) return true;
+        if (node.IsMember) return node.HasReported;
+        if (node.IsUnclean) return snapshot is { Facts.IsFencingDisabled: true, Details.IsQuorate: true };
+        return snapshot.Details.View is not null;
+    }
 
     /// <summary>
     /// Whether the resource runs on a member with quorum in place of this lost node. If it may run only once, it then
@@ -90,6 +97,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     private static InstanceSummary? InstanceOf(ResourceSummary resource, NodeSummary node) =>
         resource.Instances.Where(each => each.Node == node.Name).Cast<InstanceSummary?>().FirstOrDefault();
 
+    /// <summary>A three-valued "or": true if any answer is true, otherwise null if any is null.</summary>
     private bool? Any(int[] resources, Func<ResourceSummary, bool?> holds) =>
         resources.Aggregate((bool?)false, (any, each) => any | holds(All[each]));
 

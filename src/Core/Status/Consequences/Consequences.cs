@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Derives from a dry run what a command would mean for quorum, services, other sites and clients.</summary>
+/// <summary>Derives from a dry run what a command would mean for quorum, services, other sites and clients. Each text completes the sentence "the cluster would".</summary>
 /// <remarks>
 /// This folder shows the effects of a command before it is given. A client sends a <c>PreviewRequest</c>,
 /// <c>Consequences</c> interprets the dry run, and <c>Previewed</c> is the answer. <c>OrderDatabase</c> requests a
@@ -21,8 +21,8 @@ internal static class Consequences
         if (!run.KeepsQuorum && !(after.Members | run.Restarted | run.Fenced).IsEmpty)
             yield return OfLostQuorum(cluster);
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
-        if (((after.Leaving | (after.Locked - run.Before.Locked)) & after.Members) is { IsEmpty: false } kept)
-            yield return OfKept(kept, cluster);
+        var unableToLeave = (after.Leaving | (after.Locked - run.Before.Locked)) & after.Members;
+        if (!unableToLeave.IsEmpty) yield return OfKept(unableToLeave, cluster);
         foreach (var each in OfDetachedDlm(run)) yield return each;
         var down = Lost(run, (table, index) => table.RunningOn(index));
         var demoted = Lost(run, (table, index) => table.In(index, ResourceState.Promoted)).Except(down).ToList();
@@ -33,10 +33,14 @@ internal static class Consequences
         var unused = from each in TicketBinding.Of(cluster)
             where down.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
             select each.Ticket;
-        if (!run.KeepsQuorum && List(held) is not "" and var lost) yield return OfLostTickets(lost);
-        else if (List(held.Intersect(unused)) is not "" and var idle)
+        var lostTickets = run.KeepsQuorum ? "" : List(held);
+        var idleTickets = List(held.Intersect(unused));
+        if (lostTickets != "") yield return OfLostTickets(lostTickets);
+        else if (idleTickets != "")
             yield return new(
-                Consequence.Site, $"lack a resource of the ticket {idle}, and may hand that over", IsHarmful: true);
+                Consequence.Site,
+                $"lack a resource of the ticket {idleTickets}, and may hand that over",
+                IsHarmful: true);
         var gone = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
         if (!gone.IsEmpty) yield return OfClients(gone, cluster, heldOn(gone));
     }
@@ -57,12 +61,13 @@ internal static class Consequences
             yield break;
         }
 
-        if (List(run.LeftRunning.Select(each => $"{each.Resource} on {each.Node}")) is not "" and var left)
-            yield return new(Consequence.Node, $"leave {left} running", IsHarmful: false);
+        var left = List(run.LeftRunning.Select(each => $"{each.Resource} on {each.Node}"));
+        if (left != "") yield return new(Consequence.Node, $"leave {left} running", IsHarmful: false);
         foreach (var each in OfDetachedDlm(run)) yield return each;
         if (!run.Fenced.IsEmpty) yield return OfFencing(run.Fenced, cluster);
         if (!run.After.Members.IsEmpty) yield return OfKept(run.After.Members, cluster);
-        if (List(LeasedTickets(run)) is not "" and var lost) yield return OfLostTickets(lost);
+        var lost = List(LeasedTickets(run));
+        if (lost != "") yield return OfLostTickets(lost);
         yield return OfAllClients();
     }
 
@@ -82,7 +87,8 @@ internal static class Consequences
         yield return new("arming", text, IsHarmful: false);
 
         // Only fencing ends a resource whose lease has expired on a node without a daemon.
-        if (disarms && List(TicketBinding.Of(next).Select(each => each.Ticket).Distinct()) is not "" and var leased)
+        var leased = disarms ? List(TicketBinding.Of(next).Select(each => each.Ticket).Distinct()) : "";
+        if (leased != "")
             yield return new(
                 Consequence.Site,
                 $"leave the resources of the ticket {leased} running if a daemon dies, while another site may start "
@@ -116,7 +122,8 @@ internal static class Consequences
             from step in run.LeftRunning
             where step.Resource == dlm.Id && run.Detached.Select(cluster.NameOf).Contains(step.Node)
             select step.Node;
-        if (List(nodes) is not "" and var names)
+        var names = List(nodes);
+        if (names != "")
             yield return new(
                 Consequence.Outage,
                 $"block the kernel's DLM until the fencing of {names}; first let the cluster manage it again",

@@ -12,6 +12,7 @@ namespace Ocf.Resources;
 [Wire(7, 15), Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun = false) : PreviewRequest
 {
+    /// <summary>The line for the audit log; null for a request that is not audited, such as a dry run.</summary>
     internal override string? Audited => IsDryRun || Order.IsCheckOnly || Order.Reported != 0 ? null
         : $"database {Order.Goal?.Word ?? "cancel"} {string.Concat(Order.Resource.Where(it => !char.IsControl(it)))}"
         + Order.Goal switch
@@ -33,17 +34,21 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
         return new ProgramCommand(command, Call, Timeout);
     }
 
-    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
-        ResourceIn(cluster) is null
-            ? Previewed.Refusal($"there is no database '{Order.Resource}' with the agent {DatabaseSettings.Agent}")
-        : Judge(cluster).Verdict is not { } verdict ? Previewed.Of(steps: null)
-        : verdict.Refusal != ""
-            ? [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = verdict.Refusal }]
-        : Previewed.Of(steps: [], verdict.Consequences, isSoAlready: verdict.Consequences.Count == 0);
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
+    {
+        if (ResourceIn(cluster) is null)
+            return Previewed.Refusal(
+                $"there is no database '{Order.Resource}' with the agent {DatabaseSettings.Agent}");
+        if (Judge(cluster).Verdict is not { } verdict) return Previewed.Of(steps: null);
+        if (verdict.Refusal != "")
+            return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = verdict.Refusal }];
+        return Previewed.Of(steps: [], verdict.Consequences, isSoAlready: verdict.Consequences.Count == 0);
+    }
 
     private Resource? ResourceIn(ClusterConfiguration cluster) =>
         cluster.Resources.FirstOrDefault(each => each.IsDatabase && each.Id == Order.Resource);
 
+    /// <summary>Checks the order against the database's record, and returns the verdict with the revision of that record. The verdict is null if this node cannot plan, or the database does not exist.</summary>
     private (OrderVerdict? Verdict, ulong Revision) Judge(ClusterConfiguration cluster)
     {
         if (Now is not { } now || ResourceIn(cluster) is not { } resource) return (null, 0);

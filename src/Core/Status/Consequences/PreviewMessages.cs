@@ -61,13 +61,14 @@ public abstract record PreviewRequest : HostedRequest
 [Wire(7, 14), Since(FeatureLevel.Findings)]
 internal sealed partial record PreviewStop : PreviewRequest
 {
-    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
-        Manager is IPlanningManager { View.Current: not null, Overview: { IsWhole: true } snapshot }
-        && DryRun.OfClusterStop(snapshot.Now ?? snapshot.Known) is var run
-            ? Previewed.Of(
-                (run.Stuck.Any() ? [] : run.Steps).Concat(run.LeftRunning), Consequences.OfClusterStop(run),
-                isSoAlready: false)
-            : Previewed.Of(steps: null);
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
+    {
+        if (Manager is not IPlanningManager { View.Current: not null, Overview: { IsWhole: true } snapshot })
+            return Previewed.Of(steps: null);
+        var run = DryRun.OfClusterStop(snapshot.Now ?? snapshot.Known);
+        var steps = (run.Stuck.Any() ? [] : run.Steps).Concat(run.LeftRunning);
+        return Previewed.Of(steps, Consequences.OfClusterStop(run), isSoAlready: false);
+    }
 }
 
 /// <summary>What would the cluster do after an operator's command? The fields are those of the command.</summary>
@@ -134,11 +135,13 @@ public sealed partial record PreviewCommand(
 [Wire(7, 41), Since(3)]
 public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) : PreviewRequest
 {
-    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
-        cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self
-            ? Previewed.Refusal($"there is no other node '{Node}'")
-        : Now is { } now ? Describe(DryRun.OfFencing(now, lost), isSoAlready: now.KnownOff.Contains(lost))
-        : Previewed.Of(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
+    {
+        if (cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self)
+            return Previewed.Refusal($"there is no other node '{Node}'");
+        if (Now is { } now) return Describe(DryRun.OfFencing(now, lost), isSoAlready: now.KnownOff.Contains(lost));
+        return Previewed.Of(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
+    }
 }
 
 /// <summary>What would the cluster do if a node attribute or a ticket had another value?</summary>
@@ -166,26 +169,39 @@ public sealed partial record PreviewAttribute(
     {
         var isSoAlready = ChangesNothing(AttributeName.Ticket(ticket));
         var isArbitrated = cluster.FindArbitrated(ticket) is not null;
-        if (!isArbitrated && (isSoAlready || Value is not null) && cluster.Tickets.All(each => each.Ticket != ticket))
+        // A stored ticket may still be revoked when no constraint names it.
+        var needsConstraint = !isArbitrated && (isSoAlready || Value is not null);
+        if (needsConstraint && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.Refusal($"no constraint of the cluster names the ticket '{ticket}'");
         var next = Value is null
             ? null
             : new Scheduling.TicketState(ticket, Granted: true, Standby: Value != AttributeName.Granted);
-        // Outages are not listed, because stopping the ticket's resources is the purpose of the command.
-        var parts = Now is { } now && DryRun.OfTicket(now, ticket, next) is var run
-            ? Previewed.Of(
-                run.Steps,
-                Consequences.Of(run, HeldOn).Where(it => it.Kind is not (Consequence.Outage or Consequence.Site)),
-                isSoAlready)
-            : Previewed.Of(Manager.Foresee(ticket, next) is var (fenced, steps)
-                ? fenced.Select(node => new PreviewStep(PreviewStep.Fence, Resource: "", cluster.NameOf(node)))
-                    .Concat(steps.Select(step => PreviewStep.Of(step, cluster)))
-                : null);
+        var parts = PreviewLocally(ticket, next, cluster, isSoAlready);
         if (!isArbitrated) return parts;
         var known = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
             .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, State: "", Holder: "", Detail: ""));
         parts[0] = Consequences.AtOtherSites(parts[0], known, next is not null, cluster.Name);
         return parts;
+    }
+
+    /// <summary>Previews what the new state of a ticket does at this site. A null state means revoked.</summary>
+    private Previewed[] PreviewLocally(
+        string ticket, Scheduling.TicketState? next, ClusterConfiguration cluster, bool changesNothing)
+    {
+        if (Now is { } now)
+        {
+            var run = DryRun.OfTicket(now, ticket, next);
+
+            // Outages are not listed, because stopping the ticket's resources is the purpose of the command.
+            return Previewed.Of(
+                run.Steps,
+                Consequences.Of(run, HeldOn).Where(each => each.Kind is not (Consequence.Outage or Consequence.Site)),
+                changesNothing);
+        }
+
+        if (Manager.Foresee(ticket, next) is not var (fenced, steps)) return Previewed.Of(steps: null);
+        var fencing = fenced.Select(node => new PreviewStep(PreviewStep.Fence, Resource: "", cluster.NameOf(node)));
+        return Previewed.Of(fencing.Concat(steps.Select(step => PreviewStep.Of(step, cluster))));
     }
 }
 
@@ -215,6 +231,7 @@ public sealed partial record Previewed(
 
     internal static Previewed[] Refusal(string why) => [new(OperatorOutcome.Refused, why, Steps: [])];
 
+    /// <summary>Splits the steps into the parts of an answer. Null steps mean that this node cannot plan.</summary>
     internal static Previewed[] Of(IEnumerable<PreviewStep>? steps) => steps is null
         ? [new(OperatorOutcome.Unknown, NotKnown, Steps: [])]
         : [.. steps.Chunk(MaxSteps).DefaultIfEmpty([])

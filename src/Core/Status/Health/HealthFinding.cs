@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// A finding in a health verdict. Either a node has reported it, or it is derived from the reports of all nodes.
 /// </summary>
-/// <param name="Reason">A clause; may be empty.</param>
+/// <param name="Reason">The cause, as a clause that can follow the text; may be empty.</param>
 internal sealed record HealthFinding(Finding Finding, string Reason = "")
 {
     /// <summary>The commands that end the wait which causes this finding.</summary>
@@ -21,6 +21,7 @@ internal sealed record HealthFinding(Finding Finding, string Reason = "")
     {
         { Form: not FindingForm.OfCluster } => "",
         { Subject: not "", Node: not "" } => $"{Finding.Subject} on {Finding.Node}",
+        // At most one of the two is set here.
         _ => Finding.Subject + Finding.Node,
     };
 

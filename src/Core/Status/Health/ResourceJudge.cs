@@ -103,11 +103,12 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
     /// Judges a resource that is changing state. A missing primary stays critical, because clients have none while
     /// instances start or are promoted, however long that takes.
     /// </summary>
-    private ResourceVerdict OfBusy(ResourceSummary resource, ServiceTarget? target, ResourceState state) =>
-        target is not ({ Instances: 0 } or { ToStart: not TicketLack.None })
-        && OfPrimary(resource, target) is { Level: HealthLevel.Critical } missing
-            ? missing
-            : Fault(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
+    private ResourceVerdict OfBusy(ResourceSummary resource, ServiceTarget? target, ResourceState state)
+    {
+        var shouldRun = target is not ({ Instances: 0 } or { ToStart: not TicketLack.None });
+        if (shouldRun && OfPrimary(resource, target) is { Level: HealthLevel.Critical } missing) return missing;
+        return Fault(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
+    }
 
     private ResourceVerdict OfIdle(ResourceSummary resource, ServiceTarget? target)
     {
@@ -139,9 +140,9 @@ internal sealed class ResourceJudge(StatusTold status, HealthFacts facts)
         if (resource is not { InClone: { IsPromotable: true } clone, IsDisabled: false } || _promoted.Contains(clone.Id)
             || target is { Promoted: 0 } or { ToPromote: TicketLack.Elsewhere })
             return null;
-        return !_isAllKnown ? Fault(resource, PrimaryUnknown.Of(resource.Id))
-            : target?.ToPromote == TicketLack.NotGranted ? Fault(resource, NoTicket.Of(resource.Id))
-            : Fault(resource, NoPrimary.Of(resource.Id));
+        if (!_isAllKnown) return Fault(resource, PrimaryUnknown.Of(resource.Id));
+        if (target?.ToPromote == TicketLack.NotGranted) return Fault(resource, NoTicket.Of(resource.Id));
+        return Fault(resource, NoPrimary.Of(resource.Id));
     }
 
     private ResourceVerdict OfRunning(ResourceSummary resource, ServiceTarget? target)

@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ServiceTargets(ClusterConfiguration cluster)
 {
-    // Indexed by group.
+    // By group: whether a missing ticket keeps it from starting, and from being promoted.
     private readonly TicketLack[] _toStart = new TicketLack[cluster.Groups.Count];
     private readonly TicketLack[] _toPromote = new TicketLack[cluster.Groups.Count];
 
@@ -19,7 +19,8 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
     public static IEnumerable<string> DisabledIn(ResourceGroup group, OperatorState decisions)
     {
         var members = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
-        return decisions.WordOn(group.Id).IsWanted ?? group.Started ? members : members.Prepend(group.Id).Distinct();
+        var isGroupEnabled = decisions.WordOn(group.Id).IsWanted ?? group.Started;
+        return isGroupEnabled ? members : members.Prepend(group.Id).Distinct();
     }
 
     /// <summary>
@@ -51,6 +52,7 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
         }
     }
 
+    /// <summary>Lists the targets of clones, and of groups that lack a ticket. A clone is not expected on nodes that its configuration forbids.</summary>
     /// <param name="schedule">
     /// Null while there is no schedule; all instances of a clone are then expected to run.
     /// </param>
@@ -78,7 +80,9 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
     /// <returns>Whether the mark has changed.</returns>
     private bool Mark(string id, bool isPromotedOnly, TicketLack lack)
     {
-        if (lack <= MarkOf(id, isPromotedOnly) || cluster.FindGroupWith(id) is not (>= 0 and var group)) return false;
+        if (lack <= MarkOf(id, isPromotedOnly)) return false;
+        var group = cluster.FindGroupWith(id);
+        if (group < 0) return false;
         if (!isPromotedOnly) _toStart[group] = lack;
         if (lack > _toPromote[group]) _toPromote[group] = lack;
         return true;

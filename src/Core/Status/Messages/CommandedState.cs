@@ -24,6 +24,7 @@ internal sealed class CommandedState
         _status = status;
         _action = command.Action;
         _node = status.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, name));
+        // A command without a subject is about a node. It affects the resources that are left on that node in standby.
         _affectedResources =
         [
             .. status.Resources.Where(each => command.Subject == ""

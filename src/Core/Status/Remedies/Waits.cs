@@ -11,8 +11,8 @@ namespace Ocf.Resources;
 /// describes each remedy. <c>IRecoveryCheck</c> supplies what only the recovery component knows.
 /// </remarks>
 /// <param name="members">The members of the view, and the remote nodes.</param>
-/// <param name="givenUp">See <see cref="Readiness.GivenUp"/>.</param>
-/// <param name="recoverers">See <see cref="IRecoveryCheck.AcceptingNodes"/>.</param>
+/// <param name="givenUp">The nodes that a recovery of the cluster has given up (<see cref="Readiness.GivenUp"/>).</param>
+/// <param name="recoverers">The members that would accept <c>ocf cluster recover</c> now.</param>
 internal sealed class Waits(
     ClusterConfiguration cluster, NodeId self, NodeSet members, NodeSet givenUp, OperatorState decisions,
     NodeSet recoverers)
@@ -27,11 +27,17 @@ internal sealed class Waits(
     /// known to be off, the last node of a pair commits no change, and every cluster refuses to arm fencing. In those
     /// cases the advice is to fence the node first.
     /// </summary>
-    private Advice EndMaintenanceMode =>
-        (PairRules.SurvivorCommitsAlone(cluster) || cluster.Properties.IsFencingDisarmed)
-        && (_unclean - members) is { IsEmpty: false } lost ? Fence(lost.Lowest)
-        : cluster.Properties.IsFencingDisarmed ? new(AdviceKind.Arm)
-        : new(AdviceKind.Edit, "property set maintenance-mode=false");
+    private Advice EndMaintenanceMode
+    {
+        get
+        {
+            var needsFencingFirst = PairRules.SurvivorCommitsAlone(cluster) || cluster.Properties.IsFencingDisarmed;
+            var lost = _unclean - members;
+            if (needsFencingFirst && !lost.IsEmpty) return Fence(lost.Lowest);
+            if (cluster.Properties.IsFencingDisarmed) return new(AdviceKind.Arm);
+            return new(AdviceKind.Edit, "property set maintenance-mode=false");
+        }
+    }
 
     private NodeSet Absent => cluster.MemberNodes - members;
 
@@ -79,9 +85,8 @@ internal sealed class Waits(
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
                 && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared);
             // A stuck election shows as one promotion after another, each of which seems about to succeed.
-            if (lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction
-                && DatabaseCopies.Of(group, now) is { } copies && !(copies.Promoting | copies.Starting).IsEmpty
-                && ForCopies(group, now) is { } election)
+            var seemsBusy = lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction;
+            if (seemsBusy && FindStuckElection(group, now) is { } election)
                 yield return election;
             else if (snapshot.WhyNotAsWanted(group) is not "" and var why)
                 yield return WaitOf(group.Id, why, RemediesFor(obstacle, group, now, snapshot.Plan));
@@ -90,6 +95,13 @@ internal sealed class Waits(
                     ?? WaitOf(group.Id, "no instance may be promoted", ForPromotion(group, now, snapshot.Plan));
         }
     }
+
+    private AdvisedWait? FindStuckElection(ResourceGroup group, Situation situation)
+    {
+        if (DatabaseCopies.Of(group, situation) is not { } copies) return null;
+        return (copies.Promoting | copies.Starting).IsEmpty ? null : ForCopies(group, situation);
+    }
+
 
     private AdvisedWait ForRecovery(IReadOnlyList<FenceLine> history)
     {

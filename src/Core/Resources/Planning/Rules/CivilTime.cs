@@ -7,6 +7,9 @@ internal readonly struct CivilTime
 {
     private const long SecondsOfDay = 86_400;
 
+    /// <summary>The days from 1 January of the year 1 to 1 January 1970.</summary>
+    private const long DaysBefore1970 = 719_162;
+
     private readonly long _seconds;
     private readonly long _day;
 
@@ -27,8 +30,8 @@ internal readonly struct CivilTime
     /// <summary>Seconds since 1970; null if there is no such moment.</summary>
     public static long? At(int year, int month, int day, int hour, int minute, int second)
     {
-        var isMoment = year > 0 && month is > 0 and <= 12 && day > 0 && day <= LengthsOf(year)[month - 1]
-            && hour < 24 && minute < 60 && second < 60;
+        var isValidDate = year > 0 && month is > 0 and <= 12 && day > 0 && day <= LengthsOf(year)[month - 1];
+        var isMoment = isValidDate && hour < 24 && minute < 60 && second < 60;
         Invariant.That(hour >= 0 && minute >= 0 && second >= 0);
         return isMoment ? DayOf(year, month, day) * SecondsOfDay + hour * 3600 + minute * 60 + second : null;
     }
@@ -37,7 +40,7 @@ internal readonly struct CivilTime
     public static long? AtOrdinal(int year, int day) =>
         year > 0 && day > 0 && day <= LengthsOf(year).Sum() ? (ToDays(year) + day - 1) * SecondsOfDay : null;
 
-    /// <summary>The start of a day of an ISO week, of which the first has the fourth of January.</summary>
+    /// <summary>The start of a day of an ISO week, or null if there is no such day. Week 1 contains 4 January.</summary>
     public static long? AtWeek(int year, int week, int day)
     {
         if (AtOrdinal(year, day: 4) is not { } fourth || day is < 1 or > 7) return null;
@@ -94,7 +97,7 @@ internal readonly struct CivilTime
         _ => null,
     };
 
-    /// <summary>Monday is 1.</summary>
+    /// <summary>Monday is 1. Day 0, 1 January 1970, was a Thursday.</summary>
     private long WeekDay => Modulo(_day + 3, by: 7) + 1;
 
     private long YearDay => _day - ToDays(Year) + 1;
@@ -110,11 +113,12 @@ internal readonly struct CivilTime
     private static long ToDays(long year)
     {
         var before = year - 1;
-        return before * 365 + Floor(before, by: 4) - Floor(before, by: 100) + Floor(before, by: 400) - 719_162;
+        return before * 365 + Floor(before, by: 4) - Floor(before, by: 100) + Floor(before, by: 400) - DaysBefore1970;
     }
 
     private static (int Year, int Month, int Day) FromDays(long day)
     {
+        // Start from an estimate that is never too late, and count up.
         var year = 1970 + Floor(day, day < 0 ? 365 : 366);
         while (ToDays(year + 1) <= day) year++;
         var left = (int)(day - ToDays(year));

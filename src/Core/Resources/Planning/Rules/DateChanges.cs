@@ -24,7 +24,7 @@ internal static class DateChanges
         var next = default(long?);
         foreach (var date in ConditionsOf(rule))
             foreach (var moment in MomentsOf(date, now))
-                if (moment > now && !(next <= moment))
+                if (moment > now && (next is null || moment < next))
                     next = moment;
         return next;
     }
@@ -36,6 +36,7 @@ internal static class DateChanges
         _ => [],
     });
 
+    /// <summary>The moments at which a condition may change. A missing bound yields <c>now</c>, which the caller ignores. One second is added where the result changes only after the bound.</summary>
     private static long[] MomentsOf(DateCondition date, long now) => date switch
     {
         { Specification: { } parts } => [ChangeOf(parts, now)],
@@ -45,6 +46,7 @@ internal static class DateChanges
 
     private static long ChangeOf(DateSpecification parts, long now)
     {
+        // Advance in the smallest unit that the specification names, or else in days.
         var unit = Fine.FirstOrDefault(each => parts.Ranges.Any(range => range.Key == each.Part)).Seconds;
         if (unit == 0) unit = 86_400;
         var moment = now - (now % unit + unit) % unit;

@@ -27,9 +27,14 @@ internal static class DateText
         if (!rest.TryDequeue(out var operation) || !rest.TryDequeue(out var word)) return null;
         var date = ReadDate(word);
         if (operation is "gt" or "lt")
-            return date is null ? null
-                : new DateCondition(
-                    operation, operation == "gt" ? date : null, operation == "lt" ? date : null, Specification: null);
+        {
+            if (date is null) return null;
+            return operation == "gt"
+                ? new DateCondition(operation, date, End: null, Specification: null)
+                : new DateCondition(operation, Start: null, date, Specification: null);
+        }
+
+        // A range is either "in_range START to END" or, without a start, "in_range to END".
         if (operation != "in_range" || (date is null) != (word == "to")) return null;
         if (date is not null && !(rest.TryDequeue(out var to) && to == "to")) return null;
         return rest.TryDequeue(out var end) && (ReadDate(end) ?? ReadEnd(end, date, rest)) is { } last
@@ -53,6 +58,7 @@ internal static class DateText
         _ => null,
     };
 
+    /// <summary>Parses an end such as <c>duration hours=30</c>, which counts from the start of the range.</summary>
     private static long? ReadEnd(string word, long? start, Queue<string> rest)
     {
         if (word != "duration" || start is not { } since || ReadParts(rest) is not { Count: > 0 } parts) return null;

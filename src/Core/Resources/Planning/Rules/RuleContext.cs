@@ -25,10 +25,11 @@ internal readonly record struct RuleContext(long Now)
 
     public long OperationIntervalMs { get; init; }
 
-    /// <summary>The values of all blocks whose rule holds; of two the higher score, then the first, wins.</summary>
+    /// <summary>Merges the values of all blocks whose rule holds. If two blocks set the same name, the one with the higher score wins, and on a tie the first.</summary>
     /// <param name="known">Values that come before those of the blocks.</param>
     public Values Evaluate(IReadOnlyList<AttributeBlock> blocks, Values known = default)
     {
+        // Sort only if the blocks are out of order.
         var sorted = blocks;
         for (var index = 1; index < blocks.Count; index++)
             if (blocks[index].Score > blocks[index - 1].Score)
@@ -46,14 +47,20 @@ internal readonly record struct RuleContext(long Now)
         NestedCondition nested => Holds(nested.Rule),
         AttributeCondition attribute => Holds(attribute),
         DateCondition date => Holds(date),
-        AgentCondition agent => Resource is not null
-            && (agent.Class is null || agent.Class == Resource.Class)
-            && (agent.Provider is null || agent.Provider == Resource.Provider)
-            && (agent.Type is null || agent.Type == Resource.Type),
+        AgentCondition agent => MatchesAgent(agent),
         OperationCondition operation => operation.Name == Operation
             && (operation.IntervalMs is null || operation.IntervalMs == OperationIntervalMs),
         _ => false,
     };
+
+    private bool MatchesAgent(AgentCondition agent)
+    {
+        if (Resource is null) return false;
+        var matchesClass = agent.Class is null || agent.Class == Resource.Class;
+        var matchesProvider = agent.Provider is null || agent.Provider == Resource.Provider;
+        var matchesType = agent.Type is null || agent.Type == Resource.Type;
+        return matchesClass && matchesProvider && matchesType;
+    }
 
     private bool Holds(DateCondition date) => date.Operation switch
     {
@@ -96,9 +103,7 @@ internal readonly record struct RuleContext(long Now)
 
     private static int Compare(string left, string right, AttributeCondition condition)
     {
-        var type = condition.Type;
-        if (type == "") type = condition.Operation is "eq" or "ne" ? "string"
-            : left.Contains('.') || right.Contains('.') ? "number" : "integer";
+        var type = condition.Type == "" ? InferType(left, right, condition.Operation) : condition.Type;
         if (type == "version") return CompareVersions(left, right);
         if (type is "number" or "integer"
             && decimal.TryParse(left, NumberStyles.Float, CultureInfo.InvariantCulture, out var one)
@@ -108,6 +113,12 @@ internal readonly record struct RuleContext(long Now)
         }
 
         return string.Compare(left, right, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static string InferType(string left, string right, string operation)
+    {
+        if (operation is "eq" or "ne") return "string";
+        return left.Contains('.') || right.Contains('.') ? "number" : "integer";
     }
 
     private static int CompareVersions(string left, string right)

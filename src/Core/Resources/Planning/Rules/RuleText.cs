@@ -24,7 +24,14 @@ public static class RuleText
     public static bool IsTooDeep(string text)
     {
         var depth = 0;
-        return text.Any(each => (depth += each == '(' ? 1 : each == ')' ? -1 : 0) > MaxDepth);
+        foreach (var character in text)
+        {
+            if (character == '(') depth++;
+            else if (character == ')') depth--;
+            if (depth > MaxDepth) return true;
+        }
+
+        return false;
     }
 
     /// <summary>Formats a rule. Returns null if it tests anything other than node attributes and the date.</summary>
@@ -53,12 +60,13 @@ public static class RuleText
     private static Rule? ReadList(Queue<string> rest, string word, Func<Queue<string>, Rule?> readPart)
     {
         var parts = new List<Rule>();
-        do
+        while (true)
         {
             if (readPart(rest) is not { } part) return null;
             parts.Add(part);
+            if (!rest.TryPeek(out var next) || next != word) break;
+            rest.Dequeue();
         }
-        while (rest.TryPeek(out var next) && next == word && rest.Dequeue() == word);
         return parts.Count == 1 ? parts[0] : Of(word == "or", [.. parts.Select(AsCondition)]);
     }
 
@@ -73,6 +81,7 @@ public static class RuleText
         if (first is "defined" or "not_defined")
             return Of(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);
         if (!Comparisons.Contains(second) || !rest.TryDequeue(out var value) || value == ")") return null;
+        // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
         var type = rest.Count > 0 && Types.Contains(value) && rest.Peek() is not ("and" or "or" or ")") ? value : "";
         if (type != "") value = rest.Dequeue();
         return Of(any: false, [new AttributeCondition(first, second, value, type, Source: "")]);

@@ -68,7 +68,7 @@ internal readonly struct Values
         return true;
     }
 
-    /// <summary>The place of a name, or the complement of the place where it belongs.</summary>
+    /// <summary>Binary search. Returns the index of the name or, if it is missing, the bitwise complement of the index at which to insert it.</summary>
     private static int Find(ReadOnlySpan<KeyValuePair<string, string>> pairs, string name)
     {
         var low = 0;

@@ -15,7 +15,7 @@ internal sealed class BetterPlacement
     /// <summary>The limit on proposals, each of which costs a full schedule.</summary>
     private const int MaxProposals = 6;
 
-    /// <summary>The goals share the first budget and each has at least the second, so the cost stays linear.</summary>
+    /// <summary>The search steps that all goals share, and the minimum that each goal gets. This keeps the cost linear in the number of goals.</summary>
     private const int SharedBudget = 50_000, LeastBudget = 200;
 
     /// <summary>The component number shared by all resources that use capacity, and those related to them.</summary>
@@ -24,9 +24,10 @@ internal sealed class BetterPlacement
     private readonly ClusterSchedule _original;
     private readonly SchedulerModel _model;
     private readonly PlacementOptions _options;
+    // The changes of solutions that the scheduler did not confirm. The search does not propose them again.
     private readonly List<PlacementChange[]> _rejected = [];
 
-    // By the first of related resources: the number of the component that they are placed with.
+    // Maps the first of a set of related resources to its component. A component is a set of resources whose placements can affect each other.
     private readonly int[] _componentOf;
 
     private BetterPlacement(ClusterSchedule original)
@@ -45,9 +46,13 @@ internal sealed class BetterPlacement
     public static ClusterSchedule Find(ClusterSchedule original, Func<List<Wish>, ClusterSchedule> compute)
     {
         List<ResourceRole>? goals = null;
+        // A goal is a role that has too few instances. Each resource has two roles: started and promoted.
         for (var index = 0; index < 2 * original.Input.Model.Related.Length; index++)
-            if (PlacementOptions.IsShort(ResourceRole.At(index), original))
-                (goals ??= []).Add(ResourceRole.At(index));
+        {
+            if (!PlacementOptions.IsShort(ResourceRole.At(index), original)) continue;
+            goals ??= [];
+            goals.Add(ResourceRole.At(index));
+        }
         return goals is null ? original : new BetterPlacement(original).Find(goals, compute);
     }
 
@@ -109,6 +114,7 @@ internal sealed class BetterPlacement
             var goal = byChange[first].DefaultIfEmpty(solution.Goal).Last();
             var reason = new Reason(ReasonKind.Reconsidered, _model.Cluster.Resources[goal.Resource].Id);
             var nodes = _model.Cluster.AllNodes;
+            // Each member is banned from the nodes that it lacks and that earlier members have. The ban of the first member applies to the whole group, which a member index of -1 stands for.
             foreach (var member in group.Members)
             {
                 var own = placement[new ResourceRole(member.Index)];
@@ -133,8 +139,10 @@ internal sealed class BetterPlacement
     {
         SortedSet<int> failed = [];
         for (var index = 0; index < 2 * _model.Related.Length; index++)
-            if (ResourceRole.At(index) is var role && schedule.NodesAfter(role).Count < placement[role].Count)
-                failed.Add(ComponentOf(role.Resource));
+        {
+            var role = ResourceRole.At(index);
+            if (schedule.NodesAfter(role).Count < placement[role].Count) failed.Add(ComponentOf(role.Resource));
+        }
         SortedSet<int> movable = [.. solutions.SelectMany(each => each.Movable)];
         foreach (var (role, node) in PlacementOptions.EndsIn(schedule))
             if (!_options.IsEnded(role, node) && !movable.Contains(role.Index))

@@ -43,6 +43,7 @@ internal sealed class ClusterSchedule
             step is { IsPseudo: false, Action: { } action, Instance: { } instance, Node: { } node }
                 ? new ScheduledStep(instance.Definition.Index, Model.IdOf(node), action, step.PlacesBefore())
                 : new ScheduledStep(Resource: -1, Node: default, Action: default, step.PlacesBefore()));
+        // Each resource has two roles: started and promoted.
         _nodesAfter = new NodeSet[2 * Model.Related.Length];
         foreach (var instance in State.Primitives)
         {
@@ -114,6 +115,7 @@ internal sealed class ClusterSchedule
 
     private static ClusterSchedule Compute(PlanningInput input, IEnumerable<Wish> intents)
     {
+        // A group whose live migration would deadlock is stopped and started instead. Repeat until no deadlock is left.
         for (List<int> grounded = [];;)
         {
             var schedule = new ClusterSchedule(input, grounded, intents);
@@ -165,8 +167,12 @@ internal sealed class ClusterSchedule
                 found = found.Or(ban);
             if (_transition.Steps.Of(instance).Start is { IsPossible: false, IsFixed: false, Node: { } at } start
                 && (isDown || Model.IdOf(at) == node))
-                found = found.Or(
-                    start.Cause is { } cause ? new(ReasonKind.Prerequisite, NameOf(cause)) : new(ReasonKind.Cycle));
+            {
+                // The start is impossible, because a prerequisite cannot run or the orders form a cycle.
+                Reason obstacle =
+                    start.Cause is { } cause ? new(ReasonKind.Prerequisite, NameOf(cause)) : new(ReasonKind.Cycle);
+                found = found.Or(obstacle);
+            }
         }
 
         // A better placement bans every node that it does not use. The original has the reason, if there was one.
@@ -197,6 +203,7 @@ internal sealed class ClusterSchedule
         if (instance.Target != here)
             return BanOn(group, node) is { Exists: true } ban ? ban : ReasonToPrefer(instance.Target, group, node);
 
+        // The instance stays on this node, so it is restarted or demoted.
         var steps = _transition.Steps.Of(instance);
         var step = steps.StopOn(here) is { IsPlanned: true } stop ? stop : steps.Demotes.FirstOrDefault();
         if (step?.Cause is { } cause) return new(ReasonKind.Dependency, NameOf(cause));

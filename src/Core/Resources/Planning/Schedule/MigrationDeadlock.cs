@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 internal static class MigrationDeadlock
 {
     /// <summary>
-    /// Simulates all steps that can run. Returns the group of a migration that is left over and has a rival, or null.
+    /// Simulates all steps that can run. Returns the group of a migration that is left over and has a rival, or null. A rival is a resource that must not share its node, or that competes with it for capacity.
     /// </summary>
     public static ResourceGroup? Find(PlanningInput input, ScheduledStep[] steps)
     {
@@ -38,12 +38,16 @@ internal static class MigrationDeadlock
 
         bool HasNeeds(int resource) => model.Cluster.Resources[resource].Utilization.Count > 0;
 
-        // The rules of StepRules and RoleOrder, which the schedule does not contain.
-        bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival) =>
-            stop.Node == arrival.Node && arrival.Resource >= 0 && (EndsRivalRole(model, stop, arrival)
-                || (arrival.Action is AgentAction.MigrateFrom or AgentAction.Start && stop.Action == AgentAction.Stop
-                    && (model.KeptApart[arrival.Resource].Contains(stop.Resource)
-                        || (crowded.Contains(stop.Node) && HasNeeds(arrival.Resource) && HasNeeds(stop.Resource)))));
+        // Whether the arrival waits for the stop. These are the rules of StepRules and RoleOrder, which the schedule does not contain.
+        bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival)
+        {
+            if (stop.Node != arrival.Node || arrival.Resource < 0) return false;
+            if (EndsRivalRole(model, stop, arrival)) return true;
+            var isArrival = arrival.Action is AgentAction.MigrateFrom or AgentAction.Start;
+            if (!isArrival || stop.Action != AgentAction.Stop) return false;
+            if (model.KeptApart[arrival.Resource].Contains(stop.Resource)) return true;
+            return crowded.Contains(stop.Node) && HasNeeds(arrival.Resource) && HasNeeds(stop.Resource);
+        }
     }
 
     private static bool EndsRivalRole(SchedulerModel model, ScheduledStep end, ScheduledStep begin) =>

@@ -36,7 +36,7 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Insisted)
     }
 }
 
-/// <summary>How a <see cref="PlacementSearch"/> may change the places that a schedule has given to each role.</summary>
+/// <summary>Tells a <see cref="PlacementSearch"/> how it may change the nodes that a schedule has assigned to each role.</summary>
 internal sealed class PlacementOptions
 {
     private readonly ClusterSchedule _schedule;
@@ -60,9 +60,12 @@ internal sealed class PlacementOptions
         select (new ResourceRole(step.Resource, step.Action == AgentAction.Demote), step.Node);
 
     /// <summary>Whether the role has fewer instances than it may have, and a node that would take another.</summary>
-    public static bool IsShort(ResourceRole role, ClusterSchedule schedule) =>
-        schedule.NodesAfter(role) is var planned && planned.Count < MaxInstances(role, schedule.Input.Model)
-        && !(Allowed(role, schedule) - planned).IsEmpty;
+    public static bool IsShort(ResourceRole role, ClusterSchedule schedule)
+    {
+        var planned = schedule.NodesAfter(role);
+        return planned.Count < MaxInstances(role, schedule.Input.Model)
+            && !(Allowed(role, schedule) - planned).IsEmpty;
+    }
 
     public int MaxInstances(ResourceRole role) => MaxInstances(role, _model);
 
@@ -89,7 +92,7 @@ internal sealed class PlacementOptions
     /// <summary>Where the role is active, and yet nothing may start after it.</summary>
     public NodeSet Unusable(ResourceRole role) => _schedule.BlockedOn(role.Resource);
 
-    /// <summary>The nodes that have the same value of that attribute.</summary>
+    /// <summary>The nodes that have the same value of the attribute as the node; all nodes if the attribute is null.</summary>
     public NodeSet Alike(NodeId node, string? attribute) => attribute switch
     {
         null => _model.Cluster.AllNodes,

@@ -17,11 +17,13 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// <summary>Limits the recursion.</summary>
     private const int MaxChanges = 256;
 
+    /// <summary>The changes on the current search path. The first one adds the goal.</summary>
     private readonly List<PlacementChange> _changes = [];
 
     /// <summary>The running instances that the schedule would have stopped, and that a solution has kept.</summary>
     private readonly SortedSet<(int Role, int Node)> _kept = [];
 
+    // The state of the current call of Solve: the indexes of the roles that may be interrupted, the test for refused solutions, the worst interruption allowed in this pass, and how many more rules and alternatives it may examine.
     private SortedSet<int> _movable = [];
     private Predicate<PlacementChange[]> _isRejected = _ => false;
     private Interruption _interruption;
@@ -84,7 +86,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     {
         foreach (var change in alternatives)
         {
-            if (--_budget < 0 || _changes.Count == MaxChanges) return false;
+            if (!TrySpendBudget() || _changes.Count == MaxChanges) return false;
             if (!IsPermitted(change)) continue;
             placement.Apply(change);
             _changes.Add(change);
@@ -96,6 +98,14 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         return false;
     }
 
+    /// <summary>Counts one unit of work. Returns false once the budget is used up.</summary>
+    private bool TrySpendBudget()
+    {
+        _budget--;
+        return _budget >= 0;
+    }
+
+    /// <summary>Resolves the conflicts of the changes from index <c>next</c> on. Returns whether that gives a solution that has not been refused before.</summary>
     private bool TryRepair(int next)
     {
         for (; next < _changes.Count; next++)
@@ -127,11 +137,11 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// scheduler to judge.
     /// </summary>
     private bool RestartsOtherService(ResourceRole role) => options.MaxInstances(role with { IsPromoted = false }) == 1
-        && rules.WithPrimary(role).Any(rule => --_budget < 0
+        && rules.WithPrimary(role).Any(rule => !TrySpendBudget()
             || (rule is { IsOrder: true, Primaries: [_] } && !_movable.Contains(rule.Dependent.Index)
                 && !options.Undisturbed(rule.Dependent).IsEmpty));
 
-    /// <returns>The changes of which one is needed to end the first conflict; null if there is none.</returns>
+    /// <returns>The alternative changes that could resolve the first conflict. Null means that there is no conflict, and an empty list that the search must give up. The other <c>FindConflict</c> methods do the same.</returns>
     private IEnumerable<PlacementChange>? FindConflictOfAddition(ResourceRole role, NodeId node)
     {
         if (placement[role].Count > options.MaxInstances(role)) return Removals(role, placement[role]);
@@ -140,7 +150,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
                 return alternatives;
         foreach (var rule in rules.WithPrimary(role))
         {
-            if (--_budget < 0) return [];
+            if (!TrySpendBudget()) return [];
             if (rule.IsApart && (placement[rule.Dependent] & options.Alike(node, rule.Attribute))
                 is { IsEmpty: false } rivals)
                 return Removals(rule.Dependent, rivals);
@@ -151,12 +161,13 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
 
     private IEnumerable<PlacementChange>? FindConflictOfRemoval(ResourceRole role)
     {
+        // The goal must gain an instance, and other roles must not lose one.
         var balance = _changes.Sum(each => each.Role != role ? 0 : each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
         if (balance < (isGoal ? 1 : 0) && !GivesWayToGoal(role)) return Additions(role, options.Allowed(role));
         foreach (var rule in rules.WithPrimary(role).Where(each => !each.IsApart))
         {
-            if (--_budget < 0) return [];
+            if (!TrySpendBudget()) return [];
             foreach (var node in placement[rule.Dependent])
                 if (FindConflict(rule, node) is { } alternatives)
                     return alternatives;
@@ -181,7 +192,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// <summary>Checks the rule for the instance of its dependent on that node.</summary>
     private IEnumerable<PlacementChange>? FindConflict(PlacementRule rule, NodeId node)
     {
-        if (--_budget < 0) return [];
+        if (!TrySpendBudget()) return [];
         if (rule.IsOnlyForStart && options.Running(rule.Dependent).Contains(node)) return null;
         var scope = options.Alike(node, rule.Attribute);
         var giveUp = new PlacementChange(rule.Dependent, node, IsAdded: false);
@@ -220,7 +231,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// </summary>
     private IEnumerable<PlacementChange> Evictions(NodeId node, string capacity)
     {
-        for (var from = 0; placement.NextConsumer(node, from) is { } resource && --_budget >= 0; from = resource + 1)
+        for (var from = 0; placement.NextConsumer(node, from) is { } resource && TrySpendBudget(); from = resource + 1)
             if (placement.Uses(resource, capacity))
                 yield return new PlacementChange(new ResourceRole(resource), node, IsAdded: false);
     }

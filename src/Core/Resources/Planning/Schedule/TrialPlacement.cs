@@ -11,6 +11,7 @@ internal sealed class TrialPlacement
 {
     private readonly ClusterConfiguration _cluster;
     private readonly bool _countsCapacity;
+    // Indexed by role. Each resource has two roles: started and promoted.
     private readonly NodeSet[] _nodes;
 
     // By node: the capacity that is left, and the resources that use some.

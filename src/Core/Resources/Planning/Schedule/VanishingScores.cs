@@ -16,6 +16,7 @@ internal static class VanishingScores
     public static List<Wish> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
     {
         var input = schedule.Input;
+        // Find the running instances with a promotion score that the schedule stops. Those that end up promoted on the same node are restarts.
         var stops = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
             && input[step.Resource, step.Node] is
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
@@ -24,6 +25,7 @@ internal static class VanishingScores
             .Select(stop => stop.Resource).DistinctBy(resource => input.Model.Related[resource]).ToList();
         if (restarted.Count == 0) return [];
 
+        // Predict the next schedule, which will lack those scores. In a ban, member -1 means the whole group.
         var next = compute(input.WithoutScores(stops.Select(stop => (stop.Resource, stop.Node))));
         List<Wish> bans = [];
         foreach (var clone in restarted)

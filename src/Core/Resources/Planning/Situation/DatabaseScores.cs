@@ -18,10 +18,13 @@ internal static class DatabaseScores
         if (situation.Databases?[resource] is not { } state || reported == Score.MinusInfinity) return reported;
         var present = situation.KeepersOf(resource);
         if (!present.Contains(node)) return Score.MinusInfinity;
-        if (situation.Table[node, resource].State is not ResourceState.Started and var role)
-            return role != ResourceState.Promoting && MustStepDown(state.Record, node)
-                ? Score.MinusInfinity
-                : Succession.PrimaryScore + BonusFor(state, present, node, DiskRoom.Low);
+        var role = situation.Table[node, resource].State;
+        if (role != ResourceState.Started)
+        {
+            // The copy is the primary, or is changing its role. It keeps the primary's score unless it must step down.
+            if (role != ResourceState.Promoting && MustStepDown(state.Record, node)) return Score.MinusInfinity;
+            return Succession.PrimaryScore + BonusFor(state, present, node, DiskRoom.Low);
+        }
 
         // No constraint may demote a primary for a standby that has yet to catch up.
         if (present.Overlaps(situation.Table.In(resource, ResourceState.Promoted))
@@ -36,8 +39,7 @@ internal static class DatabaseScores
 
     /// <summary>
     /// Returns a bonus for copies with disk space while some copy has a full disk. So a primary that cannot write is
-    /// demoted only if a standby can take over. Otherwise it keeps serving reads, and the administrator who frees
-    /// space.
+    /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the administrator who frees space.
     /// </summary>
     /// <param name="needed">The least room with which this node gets the bonus.</param>
     private static int BonusFor(DatabaseState state, NodeSet present, NodeId node, DiskRoom needed)

@@ -29,9 +29,12 @@ internal static class InstanceLimits
             var others = 0;
             var isThere = IsOn(node, group, situation);
             foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
-                if ((isThere ? other.Index < group.Index : other.Index != group.Index)
-                    && (IsOn(node, other, situation) || admitted?.Contains((other.Index, node)) == true))
-                    others++;
+            {
+                // An instance that is on the node already competes only with those that have lower numbers.
+                var competes = isThere ? other.Index < group.Index : other.Index != group.Index;
+                if (!competes) continue;
+                if (IsOn(node, other, situation) || admitted?.Contains((other.Index, node)) == true) others++;
+            }
             Invariant.That(others < instance.Owner.Max);
             if (others >= instance.Owner.NodeMax) full += node;
         }

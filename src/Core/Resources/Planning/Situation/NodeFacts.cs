@@ -52,8 +52,14 @@ internal sealed class NodeFacts
             if (!IsAskedFor(name.Name)) continue;
             if (_configuration.FindNode(name.Owner) is not { } node) continue;
             isNew = true;
-            if (value is null) _all[node.Index]?.Remove((name.Scope, name.Name));
-            else (_all[node.Index] ??= [])[(name.Scope, name.Name)] = value;
+            if (value is null)
+            {
+                _all[node.Index]?.Remove((name.Scope, name.Name));
+                continue;
+            }
+
+            var attributes = _all[node.Index] ??= [];
+            attributes[(name.Scope, name.Name)] = value;
         }
 
         if (isNew) All = [.. _all.Select(Listed)];

@@ -95,6 +95,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.HeldByOrder =>
                 $"an order constraint requires that {what} is {Detail} first{(Nodes.IsEmpty ? "" : $" on {where}")}",
             ObstacleKind.NoNodeMayRunIt => $"no node may run it{Detail}",
+            // The remaining kind is StopFailed.
             _ => $"{what} could not be stopped on {where} ({Detail}) and fencing {NoFencing(configuration)}: "
                 + $"stop it by hand, then {cleanUp}",
         };

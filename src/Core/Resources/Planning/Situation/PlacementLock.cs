@@ -29,10 +29,9 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
             return held is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
         var running = situation.Table.RunningOn(group.Members[0].Index);
-        return properties.ShutdownLock && held is null && running.Count == 1 && situation.Leaving.Contains(running)
-            && !FollowsPrimary(group, situation.Configuration)
-                ? new PlacementLock(group.Index, running.Lowest)
-                : null;
+        var isOnLeavingNode = running.Count == 1 && situation.Leaving.Contains(running);
+        if (!properties.ShutdownLock || held is not null || !isOnLeavingNode) return null;
+        return FollowsPrimary(group, situation.Configuration) ? null : new PlacementLock(group.Index, running.Lowest);
     }
 
     /// <summary>
@@ -47,7 +46,8 @@ public sealed record PlacementLock(int Group, NodeId? Node)
             {
                 if (each.Score < Score.Infinity || !cluster.Groups[chain[i]].Has(each.Dependent)) continue;
                 if (each.PrimaryRole == Role.Promoted) return true;
-                if (cluster.FindGroupWith(each.Primary) is >= 0 and var next && !chain.Contains(next)) chain.Add(next);
+                var next = cluster.FindGroupWith(each.Primary);
+                if (next >= 0 && !chain.Contains(next)) chain.Add(next);
             }
 
         return false;

@@ -5,9 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Keeps the order of stops that a change of the configuration has removed, until the cluster has settled (paper 4.7).
-/// The running instances were started in that order, so if both ends of it stop, the user stops first. A step waits
-/// only for a stop that is under way or due now, so this cannot conflict with the present orders.
+/// Keeps the order of stops that a change of the configuration has removed, until the cluster has settled (paper 4.7). The running instances were started in that order. So if both a resource and its user, which was ordered after it, have to stop, the user stops first. A step waits only for a stop that is under way or due now, so this cannot conflict with the current orders.
 /// </summary>
 internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfiguration present)
 {
@@ -29,7 +27,7 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
 
     private static bool IsEnd(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
 
-    /// <summary>The configured resources that only the former configuration orders before that step.</summary>
+    /// <summary>The configured resources that must stop before the step by the previous configuration, but not by the current one.</summary>
     private IEnumerable<int> PreviousUsers(PlannedAction step)
     {
         var resource = present.Resources[step.Resource];

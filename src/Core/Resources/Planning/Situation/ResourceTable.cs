@@ -13,7 +13,11 @@ public sealed class ResourceTable
     private const int Demands = (int)OnFail.Fence + 1;
 
     private readonly IReadOnlyList<Resource> _resources;
+
+    // The reports by node, and then by resource.
     private readonly ResourceStatus[]?[] _byNode;
+
+    // Indexes of the reports, which Set keeps up to date. Each has one set of nodes per resource, except that _inState has one per resource and state, and _demanding one per resource and on-fail response.
     private readonly NodeSet[] _inState;
     private readonly NodeSet[] _changing;
     private readonly NodeSet[] _banned;
@@ -75,8 +79,10 @@ public sealed class ResourceTable
             if (this[node, resource] is { State: ResourceState.Started } copy
                 && (copy.MayBeFenced || suspected.Contains(node)))
                 doubted += node;
-        foreach (var node in doubted == running ? NodeSet.Empty : doubted)
-            Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
+
+        // If all copies are in doubt, none of them is known to be the successor.
+        if (doubted == running) return;
+        foreach (var node in doubted) Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
     }
 
     /// <summary>The nodes that count failures of the resource.</summary>

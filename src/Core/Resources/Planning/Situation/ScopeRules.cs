@@ -11,13 +11,18 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ScopeRules
 {
-    public static bool Allow(in PlannedAction step, ResourceGroup group, in Situation situation) => !group.IsScoped
-        || step.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Expect or AgentAction.MigrateTo)
-        || ZoneQuorum.Of(situation.Configuration).Admits(
-            group, step is { Action: AgentAction.MigrateTo, Peer: { } target } ? target : step.Node,
-            situation.Members, hasClusterQuorum: true);
+    /// <summary>Whether the group's quorum scope allows the step. Only steps that activate the group on a node are restricted.</summary>
+    public static bool Allow(in PlannedAction step, ResourceGroup group, in Situation situation)
+    {
+        if (!group.IsScoped) return true;
+        var activates =
+            step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect or AgentAction.MigrateTo;
+        if (!activates) return true;
+        var node = step is { Action: AgentAction.MigrateTo, Peer: { } target } ? target : step.Node;
+        return ZoneQuorum.Of(situation.Configuration).Admits(group, node, situation.Members, hasClusterQuorum: true);
+    }
 
-    /// <summary>Whether the group must stop. Nodes that a transitional view lacks get their time to join.</summary>
+    /// <summary>Whether the group must stop because its zone has lost quorum. A node outside the view still counts as long as it may rejoin.</summary>
     public static bool IsLost(ResourceGroup group, in Situation situation)
     {
         if (!group.IsScoped) return false;

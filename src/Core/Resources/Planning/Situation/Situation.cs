@@ -209,9 +209,10 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     internal string? MissingTicket(ResourceGroup group, bool forPromotion = false)
     {
         foreach (var each in Configuration.Tickets)
-            if ((forPromotion || each.Role != Role.Promoted) && group.Has(each.Resource)
-                && !Tickets.Any(held => held.Id == each.Ticket && !held.Standby))
-                return each.Ticket;
+        {
+            var applies = (forPromotion || each.Role != Role.Promoted) && group.Has(each.Resource);
+            if (applies && !Tickets.Any(held => held.Id == each.Ticket && !held.Standby)) return each.Ticket;
+        }
         return null;
     }
 
