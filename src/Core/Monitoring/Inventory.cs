@@ -8,7 +8,7 @@ namespace Ocf.Monitoring;
 /// <param name="StartedAt">When this incarnation began, in milliseconds since 1970.</param>
 /// <param name="Views">The last views of this incarnation, oldest first.</param>
 /// <param name="Groups">Process groups, by name.</param>
-/// <param name="Lockspaces">Those that clients of this node use, by name.</param>
+/// <param name="Lockspaces">The lockspaces that clients of this node use, by name.</param>
 /// <param name="InDoubt">Transactions of the whole cluster, oldest first.</param>
 /// <param name="Events">For each kind of change that a node reports: how many there were in this incarnation.</param>
 /// <param name="Sync">How long this node has waited for its journal to become durable.</param>

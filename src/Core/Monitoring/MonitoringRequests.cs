@@ -50,10 +50,10 @@ internal sealed partial record GetInventory([Since(5)] ActionsVersion? Known = n
 internal sealed partial record ActionsVersion(ulong Incarnation, long Changes);
 
 /// <summary>One of the answers to a <see cref="GetInventory"/>.</summary>
-/// <param name="Inventory">In the first part.</param>
+/// <param name="Inventory">Set only in the first part.</param>
 /// <param name="Actions">Oldest first: the last 1,000, and the last start or promotion of each resource.</param>
 /// <param name="Preferences">The positive scores of the configuration that name a node; bans are in the status.</param>
-/// <param name="Version">In the first part.</param>
+/// <param name="Version">The version of the actions. Set only in the first part.</param>
 [Wire(44, 3), Since(3)]
 internal sealed partial record InventoryPart(
     Inventory? Inventory, [Max(InventoryPart.MaxActions)] IReadOnlyList<ActionSummary> Actions,

@@ -112,8 +112,8 @@ public static class Composition
             if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } needed
                 && !needed.IsInstanceOfType(stack.Components[i]))
                 throw new CompositionFault($"'{kind}' does not implement {needed}, as every '{kind.Role}' must");
-            if (kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create
-                && !PairRules.HalfHasQuorum(configuration) && Electorate.IsUsedBy(configuration))
+            var replacesQuorum = kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create;
+            if (replacesQuorum && !PairRules.HalfHasQuorum(configuration) && Electorate.IsUsedBy(configuration))
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
         }
     }
@@ -159,8 +159,11 @@ public static class Composition
     /// Returns the routes between these kinds, reusing the last result if possible. A simulator search creates a
     /// configuration for each run, and nearly all have the same kinds.
     /// </summary>
-    private static Routes RoutesBetween(IReadOnlyList<ComponentKind> kinds) =>
-        _lastRoutes is { } last && last.Kinds.SequenceEqual(kinds, ReferenceEqualityComparer.Instance)
-            ? last
-            : _lastRoutes = new Routes(kinds);
+    private static Routes RoutesBetween(IReadOnlyList<ComponentKind> kinds)
+    {
+        if (_lastRoutes is { } last && last.Kinds.SequenceEqual(kinds, ReferenceEqualityComparer.Instance)) return last;
+        var routes = new Routes(kinds);
+        _lastRoutes = routes;
+        return routes;
+    }
 }

@@ -30,7 +30,11 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
         var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
         var dismissed = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs) ? removed : NodeSet.Empty;
         // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
-        if (dismissed != _dismissed && !stack.Context.IsRemote) tell(new NodesDismissed(_dismissed = dismissed));
+        if (dismissed != _dismissed && !stack.Context.IsRemote)
+        {
+            _dismissed = dismissed;
+            tell(new NodesDismissed(dismissed));
+        }
         return removed.IsEmpty || (dismissed == removed && !HasMemberAmong(removed));
     }
 

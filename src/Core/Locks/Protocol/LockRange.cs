@@ -10,8 +10,12 @@ namespace Ocf.Locks;
 [Wire]
 public sealed partial record LockRange(ulong First, ulong Last, ulong Holder = 0)
 {
-    /// <summary>Whether two locks of one name need compatible modes.</summary>
-    public static bool Compete(LockRange? left, LockRange? right) =>
-        left is null || right is null
-        || left.First <= right.Last && right.First <= left.Last && (left.Holder == 0 || left.Holder != right.Holder);
+    /// <summary>Whether two locks of one name need compatible modes. A null range covers the whole name.</summary>
+    public static bool Compete(LockRange? left, LockRange? right)
+    {
+        if (left is null || right is null) return true;
+        var overlaps = left.First <= right.Last && right.First <= left.Last;
+        var hasSameHolder = left.Holder != 0 && left.Holder == right.Holder;
+        return overlaps && !hasSameHolder;
+    }
 }

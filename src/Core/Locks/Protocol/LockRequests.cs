@@ -22,7 +22,7 @@ public abstract record LockRequest : ClientRequest
 /// The longest wait, plus up to 0.4 s for the master. Zero means no waiting. A negative value, or one above a day,
 /// means no limit.
 /// </param>
-/// <param name="Text">What others can read about the client.</param>
+/// <param name="Text">The client's description of itself, which others can read.</param>
 /// <param name="Owner">
 /// The transaction for which the client takes the lock. If owners wait for each other in a cycle, one of them is
 /// notified of the deadlock. Empty excludes the lock from deadlock detection.
@@ -32,7 +32,7 @@ public abstract record LockRequest : ClientRequest
 /// <param name="Range">Absent for the whole name.</param>
 /// <param name="Priority">Of requests that wait for each other in a cycle, one with the lowest is refused.</param>
 /// <param name="Signal">Any number. The holders that keep the lock waiting find it in their notification.</param>
-/// <param name="BinaryName">The name as bytes of any kind. The other name is empty then.</param>
+/// <param name="BinaryName">The name as arbitrary bytes. If it is set, <c>Name</c> is empty.</param>
 [Wire(13, 16), Since(2)]
 public sealed partial record TakeLock(
     [Max(LockLimits.Name)] string Name,
@@ -72,14 +72,13 @@ public sealed partial record ConvertLock(
 /// </summary>
 /// <param name="Lock">The number of the call that took the lock.</param>
 /// <param name="IsDeadlock">
-/// The request is notified of a deadlock instead: the client has found one that includes waits outside the cluster.
+/// If true, the waiting request is answered with a deadlock instead of a cancellation. A client sets this when it has found a deadlock that includes waits outside the cluster.
 /// </param>
 [Wire(13, 22), Since(2)]
 public sealed partial record CancelLock(ulong Lock, bool IsDeadlock = false) : LockRequest;
 
 /// <summary>
-/// A client releases a lock, or closes a lockspace, and says what becomes of the locks below it.
-/// The answer comes when the masters have all releases of this node, also if the call of the lock has ended before.
+/// Releases a lock or closes a lockspace; <c>Scope</c> says what happens to the locks below it. The answer is sent once the masters have received all releases of this node, even if the call that took the lock has already ended.
 /// </summary>
 /// <param name="Lock">The number of the call that took or opened it.</param>
 [Wire(13, 23), Since(2)]
@@ -88,7 +87,7 @@ public sealed partial record ReleaseLock(ulong Lock, ReleaseScope Scope) : LockR
 /// <summary>What a client releases.</summary>
 public enum ReleaseScope
 {
-    /// <summary>The lock, unless it has children or waits.</summary>
+    /// <summary>Only the lock itself. This is refused if the lock has children or is waiting.</summary>
     Alone,
 
     /// <summary>The lock and all locks below it, whatever they wait for, and persistent ones too.</summary>
@@ -162,7 +161,7 @@ public enum LockOutcome
     Demoted,
 
     /// <summary>
-    /// Only between nodes: the lock becomes a witness, so its value is the newest until it is dismissed.
+    /// Only between nodes: the lock becomes a witness of the value, which means that its copy of the value is the newest until it is dismissed.
     /// </summary>
     Appointed,
 
@@ -181,7 +180,7 @@ public enum LockOutcome
 /// token can reject requests that carry this one.
 /// </param>
 /// <param name="WasDemoted">The lock had a weaker mode while it waited: what the client has read may be old.</param>
-/// <param name="Why">A clause for people, if the request is invalid.</param>
+/// <param name="Why">For an invalid request, the reason in human-readable form.</param>
 /// <param name="Signal">In a notification, the signal of the blocked request.</param>
 [Wire(13, 18), Since(2)]
 public sealed partial record LockTold(

@@ -21,7 +21,7 @@ public readonly partial record struct LockValue(
     public string Text => Encoding.UTF8.GetString(Content.Bytes.Span);
 
     /// <summary>The value after a conversion by the writer that has this token.</summary>
-    /// <param name="content">What the writer leaves; null for nothing new.</param>
+    /// <param name="content">The new content; null keeps the current content.</param>
     internal LockValue After(Payload? content, LockFlags flags, ulong token)
     {
         var isStale = flags.HasAny(LockFlags.InvalidateValue);
@@ -37,19 +37,19 @@ public readonly partial record struct LockValue(
     }
 }
 
-/// <summary>How long texts may be, in bytes, and how many there may be of other things.</summary>
+/// <summary>Limits of the lock service: the maximum lengths of texts in bytes, and maximum counts.</summary>
 public static class LockLimits
 {
     public const int Name = 128;
     public const int Value = 64;
 
-    /// <summary>A name that is no text: see <see cref="LockName"/>.</summary>
+    /// <summary>The length of a binary lock name (see <see cref="LockName"/>).</summary>
     public const int BinaryName = 64;
 
     /// <summary>The name of a lockspace.</summary>
     public const int Space = 64;
 
-    /// <summary>The names of a lock, its parents and its lockspace, with a byte for each and for each master.</summary>
+    /// <summary>The length of a lock's key, which holds the names of the lock, its parents and its lockspace, plus one byte for each name and for each master.</summary>
     public const int Key = 255;
 
     /// <summary>The most masters that a lockspace names.</summary>
@@ -67,7 +67,7 @@ public static class LockLimits
     /// <summary>All <see cref="LockFlags"/> together.</summary>
     public const uint Flags = 2 * (uint)LockFlags.NotifyOfEach - 1;
 
-    /// <summary>What a client says about itself.</summary>
+    /// <summary>The length of a client's description of itself.</summary>
     public const int Text = 64;
 
     /// <summary>The most parts of one message.</summary>

@@ -10,9 +10,9 @@ namespace Ocf.Locks;
 /// <param name="Rules">
 /// The lockspace is created with these rules, or must have them. Absent: it must exist, and may have any rules.
 /// </param>
-/// <param name="IsNew">It must not exist yet.</param>
-/// <param name="IsAdministrator">The user of the client may administer, and so open a restricted lockspace.</param>
-/// <param name="Text">What others can read about the client.</param>
+/// <param name="IsNew">Whether the lockspace must not exist yet.</param>
+/// <param name="IsAdministrator">Whether the client acts as an administrator, and so may open a restricted lockspace.</param>
+/// <param name="Text">The client's description of itself, which others can read.</param>
 [Wire(13, 24), Since(2)]
 public sealed partial record OpenLockspace(
     [Max(LockLimits.Space)] string Name,
@@ -26,12 +26,11 @@ public sealed partial record OpenLockspace(
 }
 
 /// <summary>What all users of a lockspace agree on.</summary>
-/// <param name="ValueLength">The most bytes of a value: a multiple of 8.</param>
-/// <param name="IsFair">No conversion to a stronger mode passes a conversion that waits.</param>
+/// <param name="ValueLength">The maximum length of a lock value in bytes; a multiple of 8.</param>
+/// <param name="IsFair">If true, a conversion to a stronger mode never overtakes a waiting conversion.</param>
 /// <param name="IsRestricted">Only users that may administer the cluster can open it.</param>
 /// <param name="Masters">
-/// Only these nodes decide about its names, while one of them is a member. A node that is named twice decides about
-/// twice as many. Empty: the node that alone uses a name decides about it, or else any member.
+/// The nodes that may be master of the lock names in this lockspace, as long as one of them is a member. A node that is listed twice gets twice as many names. If the list is empty, a name that only one node uses is mastered by that node, and other names by any member.
 /// </param>
 [Wire]
 public sealed partial record LockspaceRules(

@@ -4,13 +4,12 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// A client releases orphans on the members (paper 4.5), with their children. The value of a lock that could write is
-/// stale then. Locks of living clients stay.
+/// Releases orphaned locks and their children on the members (paper 4.5). If a released lock was held in a mode that can write, its value is marked stale. Locks of clients that are still running are not affected.
 /// </summary>
-/// <param name="Parent">The call that opened their lockspace, or took a lock above them; zero for none.</param>
-/// <param name="Name">If not empty, only the locks of that name and below it.</param>
-/// <param name="Node">If not empty, only those on that node.</param>
-/// <param name="Text">If not empty, only those of the client that said this about itself.</param>
+/// <param name="Parent">The call that opened the orphans' lockspace, or took a lock above them; zero for none.</param>
+/// <param name="Name">A filter: if not empty, only the locks of this name and those below it are released.</param>
+/// <param name="Node">A filter: if not empty, only the locks on this node are released.</param>
+/// <param name="Text">A filter: if not empty, only the locks that were taken with this client description (<c>TakeLock.Text</c>) are released.</param>
 [Wire(13, 25), Since(2)]
 public sealed partial record PurgeLocks(
     ulong Parent,
@@ -21,21 +20,22 @@ public sealed partial record PurgeLocks(
     internal override string Audited => $"lock purge {Name}".TrimEnd();
 }
 
-/// <summary>The members have released so many orphans.</summary>
+/// <summary>The answer to <c>PurgeLocks</c>: the number of orphans that the members have released.</summary>
 [Wire(13, 26), Since(2)]
 public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : ClientAnswer
 {
     internal override string Audited => $"done: {Count} released";
 }
 
-/// <summary>A member asks another one to release its orphans that have a key, or are below that key.</summary>
-/// <param name="Number">Counts these requests of one incarnation of a node.</param>
+/// <summary>A member asks another member to release its orphans with the given key or below that key.</summary>
+/// <param name="Number">The sequence number of this request within the sender's incarnation.</param>
+/// <param name="Text">A filter on the client description, as in <c>PurgeLocks</c>.</param>
 [Wire(13, 27), Since(2)]
 public sealed partial record PurgeWanted(
     ViewId View, ulong Number, [Max(LockLimits.Key)] string Key, bool IsOnlyBelow, [Max(LockLimits.Text)] string Text)
     : LockMessage;
 
-/// <summary>A member has released so many orphans.</summary>
+/// <summary>A member's reply to the purge request with the same number: how many orphans it has released.</summary>
 [Wire(13, 28), Since(2)]
 public sealed partial record PurgeDone(ViewId View, ulong Number, [Max(LockLimits.OnNode)] int Count) : LockMessage
 {

@@ -5,8 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The <see cref="LockspaceRules"/> as a short text. This text is the value of the lock that each user of the lockspace
-/// has, so the rules outlive a master as every value does.
+/// The <see cref="LockspaceRules"/> encoded as a short text. Every user of a lockspace holds a lock whose value is this text, so the rules survive the loss of a master like any lock value. The first three characters are the value length, the fair flag and the restricted flag; each further character is a master's node index.
 /// </summary>
 internal readonly record struct SpaceTerms(Payload Content)
 {

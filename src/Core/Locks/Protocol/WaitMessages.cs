@@ -12,7 +12,7 @@ public sealed partial record DeadlockSuspected(ViewId View) : LockMessage
 }
 
 /// <summary>The coordinator asks which client waits for which.</summary>
-/// <param name="Round">Counts these questions in one view.</param>
+/// <param name="Round">The sequence number of this query within the view.</param>
 [Wire(13, 9), Since(2)]
 public sealed partial record WaitsWanted(ViewId View, ulong Round) : LockMessage;
 

@@ -21,6 +21,7 @@ internal sealed class ActionRecorder(ChangeHistory history)
 
     public IEnumerable<ActionSummary> All => _placed.Values.OrderBy(each => each.At).Concat(_recent);
 
+    /// <summary>Records the new events of the topic. Each line of an event is one action: the time in seconds since 1970, the resource, the action, the node and the reason.</summary>
     public void OnWritten(IReadOnlyList<StateEntry> written)
     {
         foreach (var entry in Topic.NewIn(written))
@@ -41,8 +42,13 @@ internal sealed class ActionRecorder(ChangeHistory history)
     {
         _changes++;
         _recent.Enqueue(action);
-        if (_recent.Count > MaxRecent && _recent.Dequeue() is { IsPlacement: true } old) _placed[old.Resource] = old;
-        if (!Topic.WasCurrent) return;
+        if (_recent.Count > MaxRecent)
+        {
+            var oldest = _recent.Dequeue();
+            if (oldest.IsPlacement) _placed[oldest.Resource] = oldest;
+        }
+
+        if (!Topic.WasCurrent) return; // The action is older than this incarnation.
         history.Add(new(
             ChangeKind.ActionOrdered, action.Node, action.Resource, action.Action,
             $"{action.Action} of {action.Resource} on {action.Node} was ordered: {action.Reason}"));

@@ -11,6 +11,8 @@ internal sealed class AttributeRecorder(ChangeHistory history)
 {
     private readonly SortedDictionary<string, AttributeValue> _known = new(StringComparer.Ordinal);
     private (NodeSet Standby, NodeSet Maintenance) _modes;
+
+    // Whether the attributes have been up to date at least once. Only later differences are recorded.
     private bool _wasCurrent;
 
     /// <summary>
@@ -28,6 +30,7 @@ internal sealed class AttributeRecorder(ChangeHistory history)
     {
         if (changed.IsWhole)
         {
+            // This is a full snapshot, so every known attribute that it lacks has been removed.
             var kept = new SortedSet<string>(changed.Changes.Select(each => each.Name.Key), StringComparer.Ordinal);
             foreach (var (_, gone) in _known.Where(each => !kept.Contains(each.Key)).ToArray()) Set(gone.Name, null);
         }

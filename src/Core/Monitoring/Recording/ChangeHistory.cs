@@ -14,6 +14,7 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
     private readonly List<Change> _ring = [];
     private readonly long[] _counts = new long[Enum.GetValues<ChangeKind>().Length];
 
+    /// <summary>Called after each change is added.</summary>
     public Action? Added { get; set; }
 
     public ulong Incarnation { get; set; }
@@ -23,6 +24,7 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
     /// <summary>The view and quorum state with which new changes are stamped.</summary>
     public Standing Standing { get; set; }
 
+    /// <summary>The sequence number of the newest change; zero if there is none.</summary>
     public long Last { get; private set; }
 
     public long Date => date();
@@ -38,7 +40,8 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
 
     public void Add(Change change)
     {
-        var place = (int)(Last++ % Capacity);
+        var place = (int)(Last % Capacity);
+        Last++;
         var stamped = change with
         {
             Text = Shortened(change.Text).ReplaceLineEndings(" "),
@@ -53,6 +56,7 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
         Added?.Invoke();
     }
 
+    /// <summary>Returns the next batch of changes whose sequence numbers are greater than <paramref name="after"/>.</summary>
     public ChangeBatch Read(long after, bool withAttributes)
     {
         Invariant.That(after >= 0 && after <= Last);

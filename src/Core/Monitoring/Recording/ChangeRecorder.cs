@@ -25,7 +25,11 @@ internal sealed class ChangeRecorder : IHostObserver
     private readonly LinkRecorder _links;
     private readonly AttributeRecorder _attributes;
     private readonly IManager _manager;
+
+    // The names of the transactions that have already been reported as in doubt for too long.
     private SortedSet<string> _aged = new(StringComparer.Ordinal);
+
+    // Whether the previous step was the manager's. OnStep reads the node modes only after such a step.
     private bool _hasManagerStepped;
     private ulong _revision;
     private Instant _now;
@@ -119,7 +123,8 @@ internal sealed class ChangeRecorder : IHostObserver
                 Actions.OnWritten(mirrored.Written);
                 break;
             case StateCurrent:
-                Fencing.Topic.WasCurrent = Actions.Topic.WasCurrent = true;
+                Actions.Topic.WasCurrent = true;
+                Fencing.Topic.WasCurrent = true;
                 break;
             case AttributesChanged changed:
                 _attributes.OnChanged(changed);
@@ -153,10 +158,13 @@ internal sealed class ChangeRecorder : IHostObserver
         Views.CheckFirstQuorum(now);
         var aged = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var (name, isPrepared, seconds) in InDoubt())
-            if (seconds is >= AgedSeconds and var age && aged.Add(name) && !_aged.Contains(name))
-                History.Add(new(
-                    ChangeKind.TransactionAged, History.Self, name, isPrepared ? "prepared" : "committed",
-                    $"transaction {name} is in doubt, {age} s after it began", Count: age));
+        {
+            if (seconds is not { } age || age < AgedSeconds) continue;
+            if (!aged.Add(name) || _aged.Contains(name)) continue; // Already reported.
+            History.Add(new(
+                ChangeKind.TransactionAged, History.Self, name, isPrepared ? "prepared" : "committed",
+                $"transaction {name} is in doubt, {age} s after it began", Count: age));
+        }
         _aged = aged;
     }
 }

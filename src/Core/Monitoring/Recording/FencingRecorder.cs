@@ -65,9 +65,11 @@ internal sealed class FencingRecorder(ChangeHistory history)
     public void OnWritten(IReadOnlyList<StateEntry> written)
     {
         foreach (var entry in Topic.NewIn(written))
-            if (!_early.Remove(entry.Data.Unpack<EventHeader>().Publisher) && Topic.WasCurrent)
-                foreach (var line in FenceHistory.Read(entry.Value))
-                    Add(line);
+        {
+            var wasRecordedEarly = _early.Remove(entry.Data.Unpack<EventHeader>().Publisher);
+            if (wasRecordedEarly || !Topic.WasCurrent) continue;
+            foreach (var line in FenceHistory.Read(entry.Value)) Add(line);
+        }
     }
 
     private static string KeyOf(string device, NodeId checker) => $"{checker.Index} {device}";

@@ -4,9 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Monitoring;
 
-/// <summary>Records the states of the resources on this node, and the results of their agents.</summary>
+/// <summary>Records the states of the resources on this node, and the results of their agents. It wraps the real agent runner, so that it sees every call.</summary>
 internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agents, IClock clock) : IAgentRunner
 {
+    // By call id: the agent calls in progress, each with its start time and its expected exit code.
     private readonly SortedDictionary<long, (AgentCall Call, Instant At, int Expected)> _running = [];
 
     // Stopped resources are omitted, because most resources are stopped on any one node.
@@ -30,7 +31,9 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     public void OnReply(AgentReply reply)
     {
-        if (!_running.Remove(reply.Id, out var run) || !HasChanged(run.Call, reply, run.Expected)) return;
+        if (!_running.Remove(reply.Id, out var run)) return;
+        var shouldRecord = HasChanged(run.Call, reply, run.Expected);
+        if (!shouldRecord) return;
         var (call, began, expected) = run;
         var id = call.Definition.Id;
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
@@ -70,13 +73,18 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     private ResourceState StateOf(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);
 
+    /// <summary>Returns whether a result is worth recording, and remembers the result of a recurring monitor. A recurring monitor is recorded only if its result has changed, and a probe or notification only if its result is unexpected.</summary>
     private bool HasChanged(AgentCall call, AgentReply reply, int expected)
     {
-        // With this code the node refuses a reload, and has not run the agent.
+        // A call with a previous definition is a reload. "Unimplemented" means that the node refused it without running the agent.
         if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
         if (call.Action is not (AgentAction.Monitor or AgentAction.Notify)) return true;
         if (call.Interval == TimeSpan.Zero) return !AgentVerdict.Exited(reply, expected);
-        if (!_monitors.TryGetValue(call.Definition.Id, out var results)) _monitors[call.Definition.Id] = results = [];
+        if (!_monitors.TryGetValue(call.Definition.Id, out var results))
+        {
+            results = [];
+            _monitors[call.Definition.Id] = results;
+        }
         if (results.TryGetValue(call.Interval, out var last) && last == (reply.Outcome, reply.ExitCode)) return false;
         results[call.Interval] = (reply.Outcome, reply.ExitCode);
         return true;

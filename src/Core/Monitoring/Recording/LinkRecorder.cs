@@ -8,6 +8,7 @@ internal sealed class LinkRecorder(ChangeHistory history)
 {
     private const string Up = "up", Lossy = "lossy", Suspect = "suspect", Down = "down";
 
+    // The last recorded state of each link. The key is the peer's index, followed by the network's name if the state is that of one network.
     private readonly SortedDictionary<string, string> _states = new(StringComparer.Ordinal);
 
     public void OnJudged(NodeId node, PeerEvidence peer)
@@ -20,16 +21,21 @@ internal sealed class LinkRecorder(ChangeHistory history)
         };
         var link = $"the link from {history.Self} to {peer.Node}";
         if (TryChange($"{node.Index}", state, initial: Down))
-            history.Add(new(
-                state == Suspect ? ChangeKind.NodeSuspected : ChangeKind.LinkChanged, peer.Node, Subject: "", state,
-                state == Suspect ? $"{peer.Node} is {peer.Verdict}"
-                : state == Up ? $"{link} is up"
-                : $"{link} is {state} ({peer.Verdict})",
-                Count: peer.Silence.Ticks / TimeSpan.TicksPerMillisecond));
+        {
+            var kind = state == Suspect ? ChangeKind.NodeSuspected : ChangeKind.LinkChanged;
+            var text = state switch
+            {
+                Suspect => $"{peer.Node} is {peer.Verdict}",
+                Up => $"{link} is up",
+                _ => $"{link} is {state} ({peer.Verdict})",
+            };
+            var silenceMilliseconds = peer.Silence.Ticks / TimeSpan.TicksPerMillisecond;
+            history.Add(new(kind, peer.Node, Subject: "", state, text, Count: silenceMilliseconds));
+        }
         foreach (var each in peer.Networks)
         {
             var now = each.Condition == NetworkCondition.Down ? Down : each.Complaint is null ? Up : Lossy;
-            // The previous incarnation may have reported it down.
+            // The previous incarnation may have reported the network as down. An empty initial state differs from every real state, so the first state is then always recorded.
             var initial = history.PreviousIncarnation != 0 && peer.Condition == PeerCondition.Alive ? "" : Up;
             if (TryChange($"{node.Index} {each.Network}", now, initial))
                 history.Add(new(
@@ -37,6 +43,8 @@ internal sealed class LinkRecorder(ChangeHistory history)
         }
     }
 
+    /// <summary>Stores the state of a link and returns true, unless the link already has that state.</summary>
+    /// <param name="initial">The state to assume for a link that has none yet.</param>
     private bool TryChange(string link, string state, string initial)
     {
         if (_states.GetValueOrDefault(link, initial) == state) return false;

@@ -17,6 +17,7 @@ internal sealed class TopicTail(string topic, ChangeHistory history)
     /// </summary>
     public bool WasCurrent { get; set; }
 
+    /// <summary>Returns the events among the written entries that have not been returned before.</summary>
     public IReadOnlyList<StateEntry> NewIn(IReadOnlyList<StateEntry> written)
     {
         List<StateEntry>? events = null;
@@ -25,13 +26,22 @@ internal sealed class TopicTail(string topic, ChangeHistory history)
         {
             var key = written[i].Key;
             if (!key.StartsWith(_key, StringComparison.Ordinal)) continue;
-            if (key == _key) last = Math.Max(last, written[i].Data.Unpack<TopicHead>().Last);
-            if (key == _key || key[_key.Length] != StateTopic.Separator || StateTopic.NumberOf(key) <= _last) continue;
+            if (key == _key)
+            {
+                // The topic's head entry holds the number of its newest event.
+                last = Math.Max(last, written[i].Data.Unpack<TopicHead>().Last);
+                continue;
+            }
+
+            var isNewEvent = key[_key.Length] == StateTopic.Separator && StateTopic.NumberOf(key) > _last;
+            if (!isNewEvent) continue;
             last = Math.Max(last, StateTopic.NumberOf(key));
-            (events ??= []).Add(written[i]);
+            events ??= [];
+            events.Add(written[i]);
         }
 
-        if (WasCurrent && last - _last > (ulong)(events?.Count ?? 0))
+        var hasGap = last - _last > (ulong)(events?.Count ?? 0);
+        if (WasCurrent && hasGap)
             history.Add(new(
                 ChangeKind.Gap,
                 history.Self,

@@ -16,6 +16,8 @@ internal sealed class ViewRecorder(ChangeHistory history)
     private static readonly TimeSpan FirstQuorumTimeout = TimeSpan.FromMinutes(1);
 
     private readonly List<ViewSummary> _recent = [];
+
+    // The paths of the zones that have quorum. The empty path stands for the whole cluster.
     private readonly SortedSet<string> _quorateScopes = new(StringComparer.Ordinal);
 
     // By node index: the last incarnation that has announced its departure.
@@ -43,7 +45,8 @@ internal sealed class ViewRecorder(ChangeHistory history)
         foreach (var scope in ZoneTree.PathsOf(history.Configuration.Nodes).Prepend(""))
         {
             var has = zones.IsQuorate(scope, view.Nodes & history.Configuration.AllNodes, isQuorate);
-            if (has ? _quorateScopes.Add(scope) : _quorateScopes.Remove(scope)) AddQuorum(scope, has);
+            var hasChanged = has ? _quorateScopes.Add(scope) : _quorateScopes.Remove(scope);
+            if (hasChanged) AddQuorum(scope, has);
         }
     }
 

@@ -40,6 +40,7 @@ internal sealed class InventoryReader(
         ];
     }
 
+    /// <summary>Returns the configured locations with a positive score, which <c>sign: 1</c> selects.</summary>
     private static IEnumerable<LocationSummary> PreferencesOf(ClusterConfiguration cluster) =>
         cluster.Groups.SelectMany(group => ConfiguredLocations.Of(cluster, group, sign: 1))
             .Concat(ConfiguredLocations.Of(cluster, sign: 1));

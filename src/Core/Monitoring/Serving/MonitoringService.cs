@@ -39,7 +39,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     public void Attach(ChangeRecorder recorder, Func<LatencySummary> syncLatency, Action<Event> post)
     {
-        (_recorder, _inventory) = (recorder, new InventoryReader(recorder, syncLatency, isBuiltIn));
+        _recorder = recorder;
+        _inventory = new InventoryReader(recorder, syncLatency, isBuiltIn);
         recorder.History.Added += () =>
         {
             if (_watchers.Count == 0 || _isWoken) return;
@@ -53,9 +54,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         switch (input.Event)
         {
             case GetInventory request:
-                var parts = _inventory?.Read(request.Host.Stack, input.Now, request.Known)
-                    ?? [new InventoryPart(Inventory: null, Actions: [], Preferences: [])];
-                foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, i == parts.Count - 1);
+                OnGetInventory(request, input.Now, effects);
                 break;
             case GetAddresses request:
                 effects.Answer(request.Call, new AddressesTold(request.Host.Machine.AddressesOf(request.Number)));
@@ -67,13 +66,10 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
                 OnEnded(ended.Call);
                 break;
             case ChangesRecorded:
-                _isWoken = false;
-                foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+                OnChangesRecorded(effects);
                 break;
             case WatchHeartbeatDue:
-                _isTimerSet = false;
-                _recorder?.CheckAges(input.Now);
-                foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+                OnHeartbeatDue(input.Now, effects);
                 break;
         }
 
@@ -83,6 +79,26 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
     }
 
     public void Describe(StateText state) => state.Add("clients that watch", Watchers);
+
+    private void OnGetInventory(GetInventory request, Instant now, Effects effects)
+    {
+        var parts = _inventory?.Read(request.Host.Stack, now, request.Known)
+            ?? [new InventoryPart(Inventory: null, Actions: [], Preferences: [])];
+        foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, isLast: i == parts.Count - 1);
+    }
+
+    private void OnChangesRecorded(Effects effects)
+    {
+        _isWoken = false;
+        foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+    }
+
+    private void OnHeartbeatDue(Instant now, Effects effects)
+    {
+        _isTimerSet = false;
+        _recorder?.CheckAges(now);
+        foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+    }
 
     private void OnEnded(ClientCall call) => _watchers.RemoveAll(watcher => watcher.Request.Call == call);
 
@@ -119,6 +135,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     private sealed record Watcher(WatchChanges Request)
     {
+        /// <summary>The sequence number up to which changes have been sent to this client.</summary>
+
         public long After { get; set; }
     }
 }

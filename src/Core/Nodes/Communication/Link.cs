@@ -31,8 +31,13 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         Raises = [typeof(Arrived), typeof(PeerStuck), typeof(DeliveryStalled)],
     };
 
+    /// <summary>How many unacknowledged messages may be in flight to one peer.</summary>
     private const int Window = 32;
+
+    /// <summary>How many times the retransmission delay may double.</summary>
     private const int MaxBackoff = 5;
+
+    /// <summary>The number of retransmissions without progress at which <c>DeliveryStalled</c> is raised.</summary>
     private const int AttemptsToStall = 3;
 
     private Outbox[] _out = Filled<Outbox>(boxes: [], members);
@@ -60,11 +65,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 OnContactsChanged(changed);
                 break;
             case Reconfigured changed:
-                // The streams of a removed node are kept, because it may be added again in the same incarnation.
-                timing = changed.Next.Timing;
-                members |= changed.Next.AllNodes;
-                _out = Filled(_out, members);
-                _in = Filled(_in, members);
+                OnReconfigured(changed);
                 break;
             case Started started:
                 Invariant.That(_incarnation == 0 && started.Incarnation > 0);
@@ -82,6 +83,15 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 $"to {state.NameOf(peer)}",
                 $"stream {_out[peer.Index].Stream}, {_out[peer.Index].Waiting.Count} unacknowledged, next in "
                 + $"{_in[peer.Index].Next}");
+    }
+
+    private void OnReconfigured(Reconfigured changed)
+    {
+        // The streams of a removed node are kept, because it may be added again in the same incarnation.
+        timing = changed.Next.Timing;
+        members |= changed.Next.AllNodes;
+        _out = Filled(_out, members);
+        _in = Filled(_in, members);
     }
 
     private void OnOutgoing(Outgoing outgoing, Effects effects)
@@ -116,16 +126,21 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         if (data.To != _incarnation || !members.Contains(from)) return; // For an earlier incarnation of this node.
         var box = _in[from.Index];
-        if (data.From < box.Peer || (data.From == box.Peer && data.Stream < box.Stream)) return;
+        var isFromOldStream = data.From < box.Peer || (data.From == box.Peer && data.Stream < box.Stream);
+        if (isFromOldStream) return;
         if (data.From > box.Peer || data.Stream > box.Stream) box.Begin(data.From, data.Stream);
         Invariant.That(box.Peer == data.From && box.Stream == data.Stream);
 
         if (data.Sequence > box.Next && data.Sequence - box.Next < Window)
             box.KeepEarly(data.Sequence, data.Payload);
-        for (var next = data.Sequence == box.Next ? data.Payload : null; next is not null; next = box.TakeEarly())
+
+        // If this is the expected message, deliver it and then the buffered messages that directly follow it.
+        var next = data.Sequence == box.Next ? data.Payload : null;
+        while (next is not null)
         {
             box.Next++;
             effects.Raise(new Arrived(from, next));
+            next = box.TakeEarly();
         }
 
         effects.Send(from, new Acknowledge(_incarnation, data.From, data.Stream, box.Next - 1));
@@ -143,6 +158,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         box.First += (ulong)taken;
         Invariant.That(box.First > acknowledge.Sequence || box.Waiting.Count == 0);
         box.Attempt = 0;
+
+        // Send the messages that have just moved into the window.
         var ready = Math.Min(Window, box.Waiting.Count);
         for (var i = Math.Max(0, Window - taken); i < ready; i++) Transmit(from, i, effects);
     }
@@ -208,16 +225,27 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         return boxes;
     }
 
+    /// <summary>The sending side of the stream to one peer.</summary>
     private sealed class Outbox
     {
+        /// <summary>The unacknowledged messages, oldest first. Only those within the window have been sent.</summary>
         public readonly List<Message> Waiting = [];
+
+        /// <summary>The peer's incarnation; zero until the peer has been heard.</summary>
         public ulong Peer;
         public ulong Stream;
+
+        /// <summary>The sequence number of the oldest unacknowledged message.</summary>
         public ulong First = 1;
+
+        /// <summary>The oldest unacknowledged sequence number when the resend timer last fired. If it is the same at the next timer, the stream has made no progress.</summary>
         public ulong ResendFrom;
+
+        /// <summary>The number of retransmissions since the last progress.</summary>
         public int Attempt;
         public bool IsArmed;
 
+        /// <summary>Whether an equal message is already queued beyond the window, and so has not been sent yet.</summary>
         public bool HasYetToSend(Message message) =>
             Waiting.Count > Window && Waiting.IndexOf(message, Window) >= 0;
 
@@ -234,6 +262,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         }
     }
 
+    /// <summary>The receiving side of the stream from one peer.</summary>
     private sealed class Inbox
     {
         private Message?[]? _early;
@@ -255,7 +284,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         {
             // A sequence number outside the window could take the slot of the message that is due.
             Invariant.That(sequence > Next && sequence - Next < Window);
-            (_early ??= new Message?[Window])[(int)(sequence % Window)] = message;
+            _early ??= new Message?[Window];
+            _early[(int)(sequence % Window)] = message;
         }
 
         /// <summary>Removes and returns the next message in order; null if it has not arrived yet.</summary>

@@ -51,9 +51,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
                 _comparisons[peer.Node.Index] = null;
                 break;
             case Reconfigured changed:
-                configuration = changed.Next;
-                Array.Clear(_comparisons);
-                configuration.AllNodes.MakeRoomIn(ref _comparisons);
+                OnReconfigured(changed);
                 break;
             case SettingsWanted wanted:
                 OnSettingsWanted(input.From, wanted, effects);
@@ -70,6 +68,13 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     public void Describe(StateText state)
     {
         foreach (var differs in Differences) state.Add(state.NameOf(differs.Node), differs.Difference);
+    }
+
+    private void OnReconfigured(Reconfigured changed)
+    {
+        configuration = changed.Next;
+        Array.Clear(_comparisons);
+        configuration.AllNodes.MakeRoomIn(ref _comparisons);
     }
 
     private void OnPeerDiffers(PeerDiffers differs, Effects effects)
@@ -100,6 +105,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         Invariant.That(comparison.Result.Node == from);
         Invariant.That(!comparison.Result.IsRelease); // A differing release is known as the difference from the start.
         if (response.First != comparison.Compared) return; // An answer that came twice.
+
+        // Count the settings at the start of the page that equal ours.
         var at = 0;
         while (at < response.Settings.Count && response.First + at < Settings.Count
             && response.Settings[at] == Settings[response.First + at]) at++;
@@ -107,7 +114,9 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         Invariant.That(compared <= Settings.Count);
         Setting? here = compared < Settings.Count ? Settings[compared] : null;
         Setting? there = at < response.Settings.Count ? response.Settings[at] : null;
-        if (there is null && compared < response.Total || here is null && there is null)
+        var needsNextPage = there is null && compared < response.Total;
+        var haveBothListsEnded = here is null && there is null;
+        if (needsNextPage || haveBothListsEnded)
         {
             _comparisons[from.Index] = comparison with { Compared = compared };
             // Ask for the next page at once. At one page per heartbeat, 5,000 resources would take minutes.
@@ -132,7 +141,14 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     private static string Describe(Setting? here, Setting? there, string name)
     {
         Invariant.That(here is not null || there is not null);
-        var order = here is not { } mine ? 1 : there is not { } theirs ? -1 : mine.CompareTo(theirs);
+
+        // Positive if only the other node has the setting, negative if only this node has it, and zero if both do.
+        var order = (here, there) switch
+        {
+            ({ } local, { } remote) => local.CompareTo(remote),
+            (null, _) => 1,
+            _ => -1,
+        };
         var path = (order > 0 ? there : here)?.Path;
         var valueHere = order > 0 ? "not set" : here?.ShownToReaders;
         var valueThere = order < 0 ? "not set" : there?.ShownToReaders;

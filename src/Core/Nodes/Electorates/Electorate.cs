@@ -37,8 +37,7 @@ public sealed partial record Electorate(
     internal const int MaxNameBytes = 64;
 
     /// <summary>
-    /// Whether the electorate has no rule but the majority. Such an electorate stands for whichever votes a view is
-    /// judged by.
+    /// Whether the electorate has no rule but the majority. Such an electorate is a placeholder: when a view is judged, it is replaced by the votes of that view's configuration.
     /// </summary>
     internal bool IsPlain => Zones.Count == 0 && !Shrinks && !BreaksTies;
 
@@ -94,11 +93,15 @@ public sealed partial record Electorate(
     /// <param name="cluster">Supplies the plug-in. A node that lacks it wins no tie.</param>
     internal Ruling Decide(NodeSet nodes, ClusterConfiguration cluster)
     {
-        if (Witness == WitnessScope.All && Identity != 0 && nodes.Overlaps(Voters) && !nodes.Contains(Voters))
+        var lacksSomeVoters = nodes.Overlaps(Voters) && !nodes.Contains(Voters);
+        if (Witness == WitnessScope.All && Identity != 0 && lacksSomeVoters)
             return new Ruling(QuorumOutcome.NeedsWitness, DecidingRule.Witness);
-        if (Weigh(nodes) is not 0 and var weight) return Ruling.Of(weight > 0, DecidingRule.Majority);
-        if (PlugIn != "" && AskPlugIn(nodes, cluster) is not 0 and var answer)
-            return Ruling.Of(answer > 0, DecidingRule.PlugIn);
+        var weight = Weigh(nodes);
+        if (weight != 0) return Ruling.Of(weight > 0, DecidingRule.Majority);
+
+        // The nodes have exactly half of the votes, so the remaining rules break the tie.
+        var answer = PlugIn == "" ? 0 : AskPlugIn(nodes, cluster);
+        if (answer != 0) return Ruling.Of(answer > 0, DecidingRule.PlugIn);
         if (!TieBreaker.IsEmpty) return Ruling.Of(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
         return Witness == WitnessScope.None
             ? Ruling.Of(isWon: false, DecidingRule.Majority)
@@ -121,9 +124,9 @@ public sealed partial record Electorate(
         // Keep the handed-over tie-breaker while the file names only nodes that have left. The remaining members would
         // lose the tie under the file's rule, and so be refused every change.
         var kept = next with { TieBreaker = last.TieBreaker, HandedOverIn = last.HandedOverIn };
-        return last.HandedOverIn != 0 && kept == last && !members.Contains(TieBreaker) && next.Weigh(members) == 0
-            ? kept
-            : next;
+        var isOtherwiseUnchanged = last.HandedOverIn != 0 && kept == last;
+        var keepsHandover = isOtherwiseUnchanged && !members.Contains(TieBreaker) && next.Weigh(members) == 0;
+        return keepsHandover ? kept : next;
     }
 
     /// <summary>
@@ -152,6 +155,7 @@ public sealed partial record Electorate(
     private static ComponentKind? PlugInOf(ClusterConfiguration cluster) =>
         cluster.Components.OfType<ComponentKind>().FirstOrDefault(kind => kind.TieBreaker is not null);
 
+    /// <summary>Asks the plug-in about both halves of a tie. The result is positive if it prefers these nodes, negative if it prefers the others or this node lacks the plug-in, and zero if it has no preference.</summary>
     private int AskPlugIn(NodeSet nodes, ClusterConfiguration cluster) =>
         PlugInOf(cluster) is { TieBreaker: { } rule } kind && kind.Name == PlugIn
             ? rule.Decide(nodes & Voters, Voters - nodes) - rule.Decide(Voters - nodes, nodes & Voters)

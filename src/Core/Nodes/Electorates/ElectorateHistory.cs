@@ -52,9 +52,14 @@ public sealed partial record ElectorateHistory(
     /// established.
     /// </summary>
     /// <returns>Null if the wanted electorate is already the only one in force.</returns>
-    internal Electorate? NextTowards(Electorate wanted) =>
-        Attempts.Count == MaxAttempts ? Newest : Attempts.Count == 1 && Newest == wanted ? null : wanted;
+    internal Electorate? NextTowards(Electorate wanted)
+    {
+        if (Attempts.Count == MaxAttempts) return Newest;
+        var isAlreadyInForce = Attempts.Count == 1 && Newest == wanted;
+        return isAlreadyInForce ? null : wanted;
+    }
 
+    /// <summary>Appends an attempt, and drops any earlier unestablished attempt at the same electorate.</summary>
     internal ElectorateHistory With(ElectorateAttempt attempt)
     {
         ElectorateAttempt[] attempts =

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>What a member reports about electorates when a view forms.</summary>
-/// <param name="Known">The newest view in which its log has caught up, as one number; zero on a new disk.</param>
-/// <param name="Wanted">What its cluster file asks for.</param>
+/// <param name="Known">The newest view in which the member's log has caught up, as one number; zero on a new disk.</param>
+/// <param name="Wanted">The electorate that the member's cluster file asks for.</param>
 [Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateReport(ElectorateHistory History, ulong Known, Electorate Wanted);
 
@@ -42,6 +42,7 @@ public sealed partial record ViewElectorates(
             if (!report.History.HasPlain) informed += node;
         }
 
+        // An electorate without rules is a placeholder for the votes of the promised configuration.
         history = new ElectorateHistory(
             [.. history.Attempts.Select(each => each.Electorate.IsPlain ? each with { Electorate = plain } : each)],
             history.HasPlain ? NodeSet.Empty : history.Informed | informed);
@@ -54,9 +55,11 @@ public sealed partial record ViewElectorates(
     /// Applies the zone rules from the first view of a cluster or generation, if that view wins under them. Otherwise a
     /// plain majority within one zone would have quorum until the members have established the zones.
     /// </summary>
-    internal ViewElectorates WithZonesFromTheStart(ulong view, NodeSet members, ClusterConfiguration votes) =>
-        this is { History.Attempts: [{ View: 0 }], Target: { Zones.Count: > 0 } target }
-        && target.Decide(members, votes).Outcome == QuorumOutcome.Won
-            ? this with { History = History.With(new ElectorateAttempt(view, Number: 0, target)) }
-            : this;
+    internal ViewElectorates WithZonesFromTheStart(ulong view, NodeSet members, ClusterConfiguration votes)
+    {
+        // A history that holds only the attempt of view zero is the initial one.
+        if (this is not { History.Attempts: [{ View: 0 }], Target: { Zones.Count: > 0 } target }) return this;
+        if (target.Decide(members, votes).Outcome != QuorumOutcome.Won) return this;
+        return this with { History = History.With(new ElectorateAttempt(view, Number: 0, target)) };
+    }
 }

@@ -27,7 +27,11 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private readonly Authority _authority = new(configuration);
     private QuorumDecided? _decided;
     private ConnectivityChanged? _contacts;
+
+    // The nodes outside the view whose leases a write quorum has reported as expired.
     private NodeSet _expired;
+
+    // This node's current lease; null while it has none.
     private ClientLeaseRenewed? _lease;
 
     // The last view in which a majority has renewed the lease.
@@ -36,6 +40,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     // The lease stays in use after it is no longer needed, until a majority waits for fencing instead.
     private bool _isInUse;
+
+    // The members whose grants say that they wait for fencing before they reassign anything.
     private NodeSet _waitingForFencing;
     private bool _isTimerSet;
 
@@ -72,15 +78,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 Grant(now, input.From, effects);
                 break;
             case ClientLeaseGranted granted when granted.View == _decided?.View.Id && _isInUse:
-                // End the lease if others saw it expire, which the clock of a suspended machine would have missed.
-                if (granted.ExpiredIn.CompareTo(_confirmedIn) > 0) End(effects);
-                if (granted.WaitsForFencing) _waitingForFencing += input.From;
-                OnGranted(now, input.From, new Instant(granted.Until), effects);
+                OnLeaseGranted(now, input.From, granted, effects);
                 break;
             case LeaseRenewalDue due:
-                _isTimerSet = _isInUse;
-                if (_isInUse) effects.After(new TimeSpan(Length.Ticks / RequestsPerLease), due);
-                Request(now, effects);
+                OnRenewalDue(now, due, effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(now, decided, effects);
@@ -92,19 +93,40 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 Request(now, effects);
                 break;
             case VotesChanged:
+                // A sole member's endless lease gets a normal length if there are now other members.
                 if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + Length, effects);
                 break;
             case Reconfigured changed:
-                configuration = changed.Next;
-                var wasNeeded = _isNeeded;
-                _isNeeded = IsNeededIn(changed.Next);
-                _waitingForFencing = NodeSet.Empty;
-                if (_isNeeded && !wasNeeded) Begin(now, effects);
+                OnReconfigured(now, changed.Next, effects);
                 break;
             case Started when _isNeeded:
                 Begin(now, effects);
                 break;
         }
+    }
+
+    private void OnLeaseGranted(Instant now, NodeId from, ClientLeaseGranted granted, Effects effects)
+    {
+        // End the lease if others saw it expire, which the clock of a suspended machine would have missed.
+        if (granted.ExpiredIn.CompareTo(_confirmedIn) > 0) End(effects);
+        if (granted.WaitsForFencing) _waitingForFencing += from;
+        OnGranted(now, from, new Instant(granted.Until), effects);
+    }
+
+    private void OnRenewalDue(Instant now, LeaseRenewalDue due, Effects effects)
+    {
+        _isTimerSet = _isInUse;
+        if (_isInUse) effects.After(new TimeSpan(Length.Ticks / RequestsPerLease), due);
+        Request(now, effects);
+    }
+
+    private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
+    {
+        configuration = next;
+        var wasNeeded = _isNeeded;
+        _isNeeded = IsNeededIn(next);
+        _waitingForFencing = NodeSet.Empty;
+        if (_isNeeded && !wasNeeded) Begin(now, effects);
     }
 
     private void Begin(Instant now, Effects effects)
@@ -113,8 +135,15 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // after a configuration change each node starts with one.
         foreach (var node in Members) Promise(now, node, Length);
         if (_isInUse) return;
-        if (_decided is { Quorate: true, View.Id: var view }) Renew(now, _confirmedIn = view, now + Length, effects);
-        else effects.Raise(new ClientLeaseEnded());
+        if (_decided is { Quorate: true, View.Id: var view })
+        {
+            _confirmedIn = view;
+            Renew(now, view, now + Length, effects);
+        }
+        else
+        {
+            effects.Raise(new ClientLeaseEnded());
+        }
         if (!_isTimerSet) effects.After(TimeSpan.Zero, new LeaseRenewalDue());
         _isInUse = true;
         _isTimerSet = true;
@@ -151,9 +180,11 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void PromiseUnknownLeases(Instant now, View view, View? before)
     {
         foreach (var node in Members - view.Nodes)
-            if (before is null || view.After != before.Id.Packed
-                || !(_expired.Contains(node) || _peers[node.Index].Request?.View == before.Id))
-                Promise(now, node, Length);
+        {
+            var isAccountedFor = before is not null && view.After == before.Id.Packed
+                && (_expired.Contains(node) || _peers[node.Index].Request?.View == before.Id);
+            if (!isAccountedFor) Promise(now, node, Length);
+        }
     }
 
     private void Request(Instant now, Effects effects)
@@ -179,7 +210,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             _peers[node.Index].ExpiredIn = view.Id;
         }
 
-        var wanted = _peers[self.Index].Request = new ClientLeaseWanted(view.Id, (now + Length).Ticks, Length, expired);
+        var wanted = new ClientLeaseWanted(view.Id, (now + Length).Ticks, Length, expired);
+        _peers[self.Index].Request = wanted;
         if (!IsOldLevel(view)) effects.Send(view.Nodes - self, wanted);
         OnGranted(now, self, now + Length, effects);
         ReportExpired(view, effects);
@@ -210,12 +242,14 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         ReportExpired(_decided.View, effects);
     }
 
+    /// <summary>Records that a node may rely on a lease for the given length from now, plus a quarter as a margin. A promise is never shortened.</summary>
     private void Promise(Instant now, NodeId to, TimeSpan length)
     {
         var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
         if (!(_peers[to.Index].PromisedUntil > until)) _peers[to.Index].PromisedUntil = until;
     }
 
+    /// <summary>Records one member's grant, and renews the lease once a write quorum has granted it until that time.</summary>
     private void OnGranted(Instant now, NodeId by, Instant until, Effects effects)
     {
         Invariant.That(_decided is not null);
@@ -237,7 +271,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // A sole member's lease never expires, because no other node can take its locks however long it is frozen.
         if (Members.Count == 1) until = new Instant(long.MaxValue);
         else effects.After(until - now, new LeaseEndDue());
-        effects.Raise(_lease = new ClientLeaseRenewed(view, until));
+        _lease = new ClientLeaseRenewed(view, until);
+        effects.Raise(_lease);
     }
 
     private void ReportExpired(View view, Effects effects)
@@ -259,8 +294,12 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _lease = null;
     }
 
-    private bool IsWriteQuorum(NodeSet nodes, View view) => _authority.Quorum?.IsWriteQuorum(nodes)
-        ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _authority.IsMajority(nodes));
+    private bool IsWriteQuorum(NodeSet nodes, View view)
+    {
+        if (_authority.Quorum is { } quorum) return quorum.IsWriteQuorum(nodes);
+        if (IsOldLevel(view)) return nodes.Contains(self);
+        return nodes == view.Nodes || _authority.IsMajority(nodes);
+    }
 
     /// <summary>
     /// Whether the view runs at a protocol level without leases. A node then relies on its contacts instead of grants.

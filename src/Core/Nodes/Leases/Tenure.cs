@@ -46,8 +46,8 @@ internal sealed class Tenure(ComponentContext context)
         // A node revokes everything before it leaves, and is removed only when it is off.
         var left = _standings.Current.Gone - _standings.Current.Fenced;
         if (left.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
-        return (Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled)
-            && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
+        var isFencedIfRequired = Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled;
+        return isFencedIfRequired && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
     }
 
     public TenureChange Handle(in Input input)

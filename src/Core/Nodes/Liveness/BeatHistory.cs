@@ -11,8 +11,11 @@ internal struct BeatHistory
     /// <summary>How many heartbeats the history covers.</summary>
     public const int KeptBeats = 20;
 
+    /// <summary>The bit pattern in which every two-bit counter is one.</summary>
     private const ulong AllCame = 0x5555555555555555;
-    private const ulong Kept = AllCame << 2 & (1UL << 2 * (KeptBeats + 1)) - 1;
+
+    /// <summary>The low bit of each counter in the window. The lowest counter is left out, because its interval is still in progress.</summary>
+    private const ulong Kept = (AllCame << 2) & ((1UL << (2 * (KeptBeats + 1))) - 1);
 
     // Two bits for each heartbeat interval of this node, the newest lowest, count the peer's heartbeats that arrived in
     // that interval. If both nodes send at nearly the same time, the count alternates between zero and two.
@@ -38,7 +41,8 @@ internal struct BeatHistory
     {
         if (round > 0 && round < _round) return false;
         _round = round;
-        if ((_came & 3) < 2) _came++;
+        var countInThisInterval = _came & 0b11;
+        if (countInThisInterval < 2) _came++;
         return true;
     }
 
@@ -53,7 +57,8 @@ internal struct BeatHistory
     /// </summary>
     public void ForgetSilence()
     {
+        // Shift the empty counters out, and fill the oldest intervals with one heartbeat each.
         var silent = Math.Min(BitOperations.TrailingZeroCount(_came) & ~1, 2 * (KeptBeats + 1));
-        _came = _came >> silent | AllCame << 2 * (KeptBeats + 1) - silent;
+        _came = (_came >> silent) | (AllCame << (2 * (KeptBeats + 1) - silent));
     }
 }

@@ -37,7 +37,8 @@ internal sealed class DiskWatch(TimingOptions timing)
         }
 
         // Delay the first test write, because a booting node already has enough to write.
-        if (now < (_nextAt ??= now + TokensBetween * timing.Token)) return false;
+        _nextAt ??= now + TokensBetween * timing.Token;
+        if (now < _nextAt) return false;
         _askedAt = now;
         return true;
     }
@@ -51,8 +52,12 @@ internal sealed class DiskWatch(TimingOptions timing)
         _quick = took <= timing.Heartbeat ? _quick + 1 : 0;
         if (_slow >= SlowToDoubt) IsSlow = true;
         if (_quick >= QuickToTrust) IsSlow = false;
-        // Each test write delays the next promise, so test a disk that is known to be slow less often.
-        _nextAt = now + (IsSlow ? 2 : _slow > 0 ? 0 : 1) * TokensBetween * timing.Token;
+
+        // Each test write delays the next promise, so test a disk that is known to be slow less often. A first slow write is checked again at once.
+        var periods = 1;
+        if (IsSlow) periods = 2;
+        else if (_slow > 0) periods = 0;
+        _nextAt = now + periods * TokensBetween * timing.Token;
     }
 
     /// <summary>

@@ -161,8 +161,12 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         Invariant.That(others.Contains(Hears));
         var first = now + Pace.Heartbeat;
         foreach (var peer in Hears)
-            if (this[peer].SilentSince + DefaultLimitOf(peer) is var due && due < first)
-                first = due;
+        {
+            var deadline = this[peer].SilentSince + DefaultLimitOf(peer);
+            if (deadline < first) first = deadline;
+        }
+
+        // Add one tick, because a silence must exceed the timeout to count.
         var wait = first - now + new TimeSpan(1);
         if (wait <= Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }

@@ -79,7 +79,8 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
             effects.Raise(new PeerReconfigured(from));
         }
 
-        if (WhyUnfit(heartbeat, level) is not { Length: > 0 } reason) return true;
+        var reason = WhyUnfit(heartbeat, level);
+        if (reason == "") return true;
         effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: true, reason));
         return false;
     }

@@ -32,9 +32,13 @@ public sealed class HeartbeatLiveness(
     private readonly HistoryFilter _histories = new();
     private readonly IncarnationFilter _incarnations = new();
     private readonly ImpairmentWatch _impairment = new();
+
+    // By node index: the last heartbeat of each node. This node's entry is the heartbeat that it currently sends.
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private NodeSet _others = members - self;
     private ulong _incarnation;
+
+    // What membership wants the heartbeats to announce, and the value from which the current heartbeat was built. Setting the latter to null forces a new heartbeat to be built.
     private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
     private BeaconSet? _sentBeacon;
     private PeersIgnored? _ignored;
@@ -103,11 +107,7 @@ public sealed class HeartbeatLiveness(
                 OnHint(input.Now, closed.Node, effects);
                 break;
             case CarrierChanged carrier:
-                _peers.HasCarrier = carrier.IsUp;
-                Reports.HasUpdates = true;
-                _impairment.Judge(new Connectivity(self, [.. _heard]), carrier.IsUp, effects);
-                foreach (var peer in _others) _peers[peer].IsCutOff = !carrier.IsUp && !MayActAlone;
-                foreach (var peer in Hears) OnHint(input.Now, peer, effects);
+                OnCarrierChanged(input.Now, carrier, effects);
                 break;
             case DiskAnswered:
                 _disk.OnAnswer(input.Now);
@@ -153,6 +153,15 @@ public sealed class HeartbeatLiveness(
         state.Add("departed", _farewell.HasBegun);
     }
 
+    private void OnCarrierChanged(Instant now, CarrierChanged carrier, Effects effects)
+    {
+        _peers.HasCarrier = carrier.IsUp;
+        Reports.HasUpdates = true;
+        _impairment.Judge(new Connectivity(self, [.. _heard]), carrier.IsUp, effects);
+        foreach (var peer in _others) _peers[peer].IsCutOff = !carrier.IsUp && !MayActAlone;
+        foreach (var peer in Hears) OnHint(now, peer, effects);
+    }
+
     private void OnIdentity(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -187,7 +196,8 @@ public sealed class HeartbeatLiveness(
         _peers.ApplyPeers(_others);
         _trips.ApplyNodes(next.AllNodes);
         Reports.Reconfigure(_others, _heard, next.Networks);
-        _peers.Pace.ApplyTiming(now, next.Timing, _fitness.ApplyConfiguration(now, next));
+        var changeDeadline = _fitness.ApplyConfiguration(now, next);
+        _peers.Pace.ApplyTiming(now, next.Timing, changeDeadline);
         _peers.IsFast = next.Timing.DetectsFast;
         _disk.ApplyTiming(next.Timing);
         _farewell.ApplyTiming(next.Timing);
@@ -215,8 +225,9 @@ public sealed class HeartbeatLiveness(
         if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects))
         {
             // Answer at once: a starting peer listens for little more than one heartbeat, and then serves alone.
-            if (MayActAlone && heartbeat is { Beacon: 0, History.State: ServiceState.Contending }
-                && _heard[self.Index].History?.State == ServiceState.Serving) effects.Send(from, _heard[self.Index]);
+            var isPeerStarting = heartbeat is { Beacon: 0, History.State: ServiceState.Contending };
+            var isServing = _heard[self.Index].History?.State == ServiceState.Serving;
+            if (MayActAlone && isPeerStarting && isServing) effects.Send(from, _heard[self.Index]);
             return;
         }
 
@@ -238,10 +249,12 @@ public sealed class HeartbeatLiveness(
         var known = _heard[from.Index].SaysTheSameAs(heartbeat);
         var missed = (_heard[from.Index].Hears - heartbeat.Hears) & Hears;
         if (!known) _heard[from.Index] = heartbeat;
-        effects.Send(missed, _heard[self.Index]); // If a daemon has ended, its machine reports a closed port.
+
+        // Probe the nodes that this peer has stopped hearing: if a daemon has ended, its machine reports a closed port.
+        effects.Send(missed, _heard[self.Index]);
         var isIgnored = _ignored?.Covers(from, heartbeat) == true;
-        if (!Hears.Contains(from) && !(isIgnored && _peers.Returning.Contains(from)))
-            OnReturn(now, from, isIgnored, effects);
+        var isReportedAndIgnored = isIgnored && _peers.Returning.Contains(from);
+        if (!Hears.Contains(from) && !isReportedAndIgnored) OnReturn(now, from, isIgnored, effects);
         else if (!known) Report(effects);
     }
 
@@ -293,7 +306,8 @@ public sealed class HeartbeatLiveness(
         _histories.Review(now, _others, _peers.Pace.Token, effects);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
-        if (!NoteSilence(now, effects)) Beat(now, effects);
+        var hasDroppedPeers = NoteSilence(now, effects);
+        if (!hasDroppedPeers) Beat(now, effects); // Dropping peers already sends a heartbeat.
         if (!heartbeat.JudgesAs(_heard[self.Index])) Report(effects);
 
         // Also probe ignored peers. Otherwise their links would stay narrow, and the probation would never end.
@@ -386,17 +400,21 @@ public sealed class HeartbeatLiveness(
         var isSlow = _peers.Processor.IsSlow;
         var narrow = _probes.Settled & Doubts;
         var history = _beacon.Level >= FeatureLevel.Identity ? _histories.Report : null;
-        if (!ReferenceEquals(heartbeat.History, history) || heartbeat.Round != round
-            || heartbeat.Hears != Hears || heartbeat.Doubts != Doubts || heartbeat.HasSlowProcessor != isSlow
-            || heartbeat.Narrow != narrow || heartbeat.HasStalled != _probes.HasStalled
-            || !ReferenceEquals(_sentBeacon, _beacon))
+        var isUpToDate = ReferenceEquals(heartbeat.History, history) && heartbeat.Round == round
+            && heartbeat.Hears == Hears && heartbeat.Doubts == Doubts && heartbeat.HasSlowProcessor == isSlow
+            && heartbeat.Narrow == narrow && heartbeat.HasStalled == _probes.HasStalled
+            && ReferenceEquals(_sentBeacon, _beacon);
+        if (!isUpToDate)
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow,
                 _probes.HasStalled, _histories.Generation, history, history is null ? 0 : Watchdog);
         _sentBeacon = _beacon;
         var beat = _heard[self.Index];
-        effects.Send(_others, heartbeat.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });
+
+        // Only the first heartbeat of a round carries an echo, which measures the round-trip time.
+        if (heartbeat.Round != round) beat = beat with { Echo = _trips.BeginRound(now, round) };
+        effects.Send(_others, beat);
     }
 
     private void Report(Effects effects)

@@ -39,7 +39,11 @@ internal sealed class HistoryFilter
 
     private Peer?[] _peers = [];
     private RivalsChanged _rivals = RivalsChanged.None;
+
+    // The nodes for whose history this node has stood down.
     private NodeSet _yieldsTo;
+
+    // The peers whose history is neither the same as this node's, nor its ancestor or descendant.
     private NodeSet _unrelated;
     private bool _hasStoodDown;
 
@@ -105,9 +109,9 @@ internal sealed class HistoryFilter
             effects.Raise(new NewerGenerationSeen(newer));
 
         // Answer at once, before the peer has listened long enough to form a view and to fence.
-        if (peer.Kinship == Kinship.Ancestor || (_unrelated.Contains(from)
-            && peer.State == ServiceState.Contending && own.History?.State == ServiceState.Serving))
-            effects.Send(from, own);
+        var isAboutToRival = _unrelated.Contains(from)
+            && peer.State == ServiceState.Contending && own.History?.State == ServiceState.Serving;
+        if (peer.Kinship == Kinship.Ancestor || isAboutToRival) effects.Send(from, own);
         return peer is { Kinship: Kinship.Same, HasStoodDown: false } && !_hasStoodDown;
     }
 
@@ -128,7 +132,8 @@ internal sealed class HistoryFilter
             else if (peer.State == ServiceState.Contending) contending += node;
         }
 
-        if (!_yieldsTo.IsEmpty && (isOwnServed || (serving.IsEmpty && gaveUp.Contains(_yieldsTo & others))))
+        var haveRivalsGivenUp = serving.IsEmpty && gaveUp.Contains(_yieldsTo & others);
+        if (!_yieldsTo.IsEmpty && (isOwnServed || haveRivalsGivenUp))
         {
             _yieldsTo = NodeSet.Empty;
             effects.Raise(new RivalsGone());
@@ -137,7 +142,9 @@ internal sealed class HistoryFilter
         var rivals = (serving | contending).IsEmpty
             ? RivalsChanged.None
             : new(serving, contending, isOwnServed, serving.IsEmpty ? null : _peers[serving.Lowest.Index]?.Generation);
-        if (rivals != _rivals) effects.Raise(_rivals = rivals);
+        if (rivals == _rivals) return;
+        _rivals = rivals;
+        effects.Raise(rivals);
     }
 
     public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf) =>

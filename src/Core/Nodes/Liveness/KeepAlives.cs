@@ -51,6 +51,7 @@ internal static class KeepAlives
             effects.Send(peers, new KeepAlive(incarnation, WantsAnswer: true));
     }
 
+    /// <summary>Returns the peers whose release supports keep-alives.</summary>
     private static NodeSet Understanding(NodeSet peers, Heartbeat[] heard)
     {
         foreach (var peer in peers)

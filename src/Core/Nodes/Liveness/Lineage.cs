@@ -33,14 +33,15 @@ internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Genera
 
     public static Lineage Of(Heartbeat beat) => new(beat.History?.Cluster ?? 0, beat.Generation, beat.Level);
 
+    /// <summary>Returns how the other history is related to this one. The generation numbers decide only if ancestry cannot.</summary>
     public Kinship To(Lineage other)
     {
         if (Cluster != 0 && other.Cluster != 0 && Cluster != other.Cluster) return Kinship.Foreign;
         if (Number == other.Number) return Kinship.Same;
         if (!HasAncestry || !other.HasAncestry || Generation?.IsTwinOf(other.Generation) == true)
             return other.Number > Number ? Kinship.Descendant : Kinship.Ancestor;
-        return other.Generation?.Ancestors.Contains(Number) == true ? Kinship.Descendant
-            : Generation?.Ancestors.Contains(other.Number) == true ? Kinship.Ancestor
-            : Kinship.Sibling;
+        if (other.Generation?.Ancestors.Contains(Number) == true) return Kinship.Descendant;
+        if (Generation?.Ancestors.Contains(other.Number) == true) return Kinship.Ancestor;
+        return Kinship.Sibling;
     }
 }

@@ -217,6 +217,7 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 public sealed record PeerReconfigured(NodeId Node) : Event;
 
 /// <summary>A node has left cleanly: the given incarnation of it runs nothing any more.</summary>
+/// <param name="Life">The incarnation that has left.</param>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
 
 /// <summary>A member is handing over because its configuration differs, and must stay in contact meanwhile.</summary>

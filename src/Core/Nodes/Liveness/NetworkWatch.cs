@@ -30,7 +30,8 @@ internal sealed class NetworkWatch(NodeId self, IReadOnlyList<string> names)
     public bool Receive(Instant now, NodeId from, NetworkBeat beat, TimeSpan heartbeat)
     {
         Invariant.That(from != self);
-        return (_peers[from.Index] ??= new PeerNetworks(self, names.Count)).Receive(now, beat, heartbeat);
+        var peerNetworks = _peers[from.Index] ??= new PeerNetworks(self, names.Count);
+        return peerNetworks.Receive(now, beat, heartbeat);
     }
 
     /// <summary>Forgets removed nodes, because their numbers may be given to other machines.</summary>

@@ -11,6 +11,8 @@ namespace Ocf.Nodes;
 internal sealed class Pace(TimingOptions timing)
 {
     private TimingOptions _next = timing;
+
+    // When this node switches to the new token and interval, and when all other nodes will have switched too.
     private Instant _switchAt;
     private Instant _evenAt;
 
@@ -30,9 +32,10 @@ internal sealed class Pace(TimingOptions timing)
     {
         Invariant.That(allHaveIt > now);
         if (next.Token == _next.Token) return;
-        // The last node may apply the change, and so switch, one such period later than the first node.
         _next = next;
         _switchAt = allHaveIt;
+
+        // The last node may apply the change only at the time when this node switches, and then waits equally long.
         _evenAt = allHaveIt + (allHaveIt - now);
         IsUneven = true;
         if (next.Token > Token) Token = next.Token;

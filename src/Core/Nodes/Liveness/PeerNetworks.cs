@@ -11,6 +11,8 @@ internal sealed class PeerNetworks(NodeId self, int count)
 {
     private const uint Kept = (1 << BeatHistory.KeptBeats) - 1;
     private const uint LastFive = 0b11111;
+    private const int MissedToBecomeLossy = 5;
+    private const int MissedToRecover = 1;
 
     private readonly Link[] _links = new Link[count];
     private (ulong Incarnation, ulong Number) _newest;
@@ -30,7 +32,8 @@ internal sealed class PeerNetworks(NodeId self, int count)
         var order = (beat.Incarnation, beat.Number).CompareTo(_newest);
         // Ignore stale and invalid beats. Incarnations start at one, and the peer may have added a network before us.
         if (order < 0 || beat.Incarnation == 0 || beat.Network >= count) return false;
-        var hasChanged = order > 0 && BeginBeat(now, beat, heartbeat);
+        var hasChanged = false;
+        if (order > 0) hasChanged = BeginBeat(now, beat, heartbeat);
         Invariant.That(_newestAt <= now);
         ref var link = ref _links[beat.Network];
         if (!link.HasNewest)
@@ -62,9 +65,10 @@ internal sealed class PeerNetworks(NodeId self, int count)
         return last switch
         {
             NetworkCondition.Up when (missed & LastFive) == LastFive => NetworkCondition.Down,
-            NetworkCondition.Up or NetworkCondition.Down when hasCome && lost >= 5 => NetworkCondition.Lossy,
+            NetworkCondition.Up or NetworkCondition.Down when hasCome && lost >= MissedToBecomeLossy =>
+                NetworkCondition.Lossy,
             _ when missed == Kept => NetworkCondition.Down,
-            _ => lost <= 1 ? NetworkCondition.Up : last,
+            _ => lost <= MissedToRecover ? NetworkCondition.Up : last,
         };
     }
 
@@ -94,6 +98,7 @@ internal sealed class PeerNetworks(NodeId self, int count)
     }
 
     /// <param name="Missed">A bit for each beat that did not come in time, the newest lowest.</param>
+    /// <param name="HasNewest">Whether the peer's newest beat has arrived on this network.</param>
     private record struct Link(
         NetworkCondition Condition, uint Missed, bool HasNewest, Instant? LastHeard, TimeSpan Lag,
         bool IsImpairedThere);

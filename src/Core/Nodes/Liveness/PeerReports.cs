@@ -28,9 +28,11 @@ internal sealed class PeerReports(
 
     private Judgement[] _reported = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
+
+    // The peers for which the condition of a network has changed since the last report.
     private NodeSet _withOtherNetworks;
 
-    /// <summary>A heartbeat or a goodbye has brought news since the last report.</summary>
+    /// <summary>Whether something that affects an assessment may have changed since the last report.</summary>
     public bool HasUpdates { get; set; }
 
     /// <summary>Null with a single network.</summary>
@@ -69,11 +71,11 @@ internal sealed class PeerReports(
     public void Receive(Instant now, NodeId from, NetworkBeat beat)
     {
         Invariant.That(others.Contains(detector.Hears));
-        if (detector.Hears.Contains(from) && Networks?.Receive(now, from, beat, detector.Pace.Heartbeat) == true)
-        {
-            HasUpdates = true;
-            _withOtherNetworks += from;
-        }
+        if (!detector.Hears.Contains(from)) return;
+        var hasChanged = Networks?.Receive(now, from, beat, detector.Pace.Heartbeat) == true;
+        if (!hasChanged) return;
+        HasUpdates = true;
+        _withOtherNetworks += from;
     }
 
     /// <summary>

@@ -10,6 +10,7 @@ internal struct PeerState
     // join.
     private const int MaxFlaps = 4;
     private const int CalmTokens = 60;
+    private const int MaxFlapsAfterRestart = 2;
 
     // A link becomes lossy at five of the last twenty heartbeats missed, and good again at one or none.
     private const int MissedToDoubt = 5;
@@ -64,7 +65,7 @@ internal struct PeerState
         {
             Incarnation = incarnation,
             _beats = wasBad ? BeatHistory.Bad : BeatHistory.Good,
-            _flaps = Math.Min(_flaps, 2),
+            _flaps = Math.Min(_flaps, MaxFlapsAfterRestart),
         };
     }
 
@@ -86,7 +87,8 @@ internal struct PeerState
         LastHeard = now;
         _keptAlive = TimeSpan.Zero;
         IsHeard = true;
-        IsClosed = IsCutOff = false;
+        IsClosed = false;
+        IsCutOff = false;
         Invariant.That(_heardSince <= now);
         return true;
     }

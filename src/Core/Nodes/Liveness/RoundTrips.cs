@@ -10,10 +10,15 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
 {
     public const int KeptRounds = 8;
 
+    // By round number modulo KeptRounds: when this node sent the first heartbeat of that round.
     private readonly Instant?[] _askedAt = new Instant?[KeptRounds];
+
+    // By node index: the round and arrival time of each peer's latest request.
     private (int Round, Instant At)[] _questions = new (int, Instant)[nodes.IndexLimit];
     private TimeSpan?[] _last = new TimeSpan?[nodes.IndexLimit];
     private NodeSet _asking;
+
+    // The peers that have had their turn in the current round-robin cycle.
     private NodeSet _answered;
 
     /// <summary>The last round trip to that peer; null before the first one.</summary>
@@ -38,6 +43,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
         next.MakeRoomIn(ref _last);
     }
 
+    /// <summary>Records the start of a round, and returns its echo, which replies to the next waiting peer.</summary>
     public Echo BeginRound(Instant now, ulong round)
     {
         Invariant.That(nodes.Contains(_asking));

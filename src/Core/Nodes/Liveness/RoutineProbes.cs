@@ -8,8 +8,10 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class RoutineProbes(NodeId self)
 {
+    // The ends of the links that were broken at the previous beat, and those of them that have already been probed.
     private NodeSet _lastEnds;
     private NodeSet _probedEnds;
+
     private NodeSet _small;
     private NodeSet _large;
 
@@ -57,8 +59,10 @@ internal sealed class RoutineProbes(NodeId self)
         var ends = NodeSet.Empty;
         foreach (var peer in peers) alive |= heard[peer.Index].Hears;
         foreach (var node in peers + self)
-            if (alive - heard[node.Index].Hears - node is { IsEmpty: false } missed)
-                ends |= missed + node;
+        {
+            var unheard = alive - heard[node.Index].Hears - node;
+            if (!unheard.IsEmpty) ends |= unheard + node;
+        }
         var due = (ends & _lastEnds) - _probedEnds;
         _lastEnds = ends;
         _probedEnds |= due;

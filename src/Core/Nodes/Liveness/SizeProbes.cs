@@ -28,11 +28,23 @@ internal sealed class SizeProbes(NodeId self)
 
     // By node index: how many small probes in a row arrived without a large one.
     private int[] _missed = [];
+
+    // The peers whose links are being tested.
     private NodeSet _tested;
+
+    // The peers whose requested pair of probes has not arrived yet.
     private NodeSet _awaited;
+
+    // The peers from which a large probe has arrived in this period.
     private NodeSet _proven;
+
+    // The peers whose large probes are currently being lost.
     private NodeSet _losing;
+
+    // The peers with which a delivery has stalled.
     private NodeSet _stalled;
+
+    // The heartbeats since the period began, and those since the set of losing peers last changed (up to a token).
     private int _beats;
     private int _steadyBeats;
 
@@ -61,10 +73,7 @@ internal sealed class SizeProbes(NodeId self)
                 TestAll();
                 break;
             case ProbesAsked asked:
-                if (asked.HasStalled) OnStalled(NodeSet.Of(input.From));
-                _tested |= NodeSet.Of(input.From) - _proven;
-                effects.Send(input.From, Large);
-                effects.Send(input.From, Small);
+                OnProbesRequested(input.From, asked, effects);
                 break;
             case SizeProbe { IsRoutine: true } probe:
                 _routine.Receive(input.From, probe);
@@ -141,6 +150,14 @@ internal sealed class SizeProbes(NodeId self)
         return heard[self.Index].Level < FeatureLevel.SizeProbes ? NodeSet.Empty : peers;
     }
 
+    private void OnProbesRequested(NodeId from, ProbesAsked request, Effects effects)
+    {
+        if (request.HasStalled) OnStalled(NodeSet.Of(from));
+        _tested |= NodeSet.Of(from) - _proven;
+        effects.Send(from, Large);
+        effects.Send(from, Small);
+    }
+
     /// <summary>
     /// Starts a test of the stalled links. The first stall retests even a link that has passed, because the test
     /// informs the other end, which may be the only one that misses large packets.
@@ -162,10 +179,10 @@ internal sealed class SizeProbes(NodeId self)
         }
         else
         {
-            missed = -1;
+            missed = -1; // The small probe of this pair follows, and brings the count to zero.
             _tested -= from;
             _proven += from;
-        } // The small probe of its pair follows.
+        }
         var losing = missed == MissedToDoubt ? _losing + from : _losing - from;
         if (losing != _losing)
         {
@@ -174,6 +191,8 @@ internal sealed class SizeProbes(NodeId self)
         }
         Invariant.That(missed >= 0 || !_losing.Contains(from));
         if (missed == MissedToDoubt) _proven -= from;
+
+        // Once several large probes are missing, and until the link counts as narrow, both ends test all their links.
         if (missed is < MissedToTestAll or MissedToDoubt) return;
         TestAll();
         effects.Send(from, new ProbesAsked(IsForAll: true));

@@ -10,13 +10,22 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Agreement(MembershipState state, Promise promise)
 {
+    // The members of the proposal that this node promised last, and all nodes that it names, including remote nodes.
     private NodeSet _promised;
     private NodeSet _named;
     private Instant _promisedAt;
+
+    // The last moment at which no peer was known to have installed the promised view.
     private Instant _viewDueFrom;
+
+    // How long after its promise this node waits for the founder's Install.
     private TimeSpan _timeout;
     private Instant _proposeFrom;
+
+    // How many of this node's proposals were rejected since it last installed a view.
     private int _rejections;
+
+    // The last epoch whose acceptance this node's disk has delayed.
     private ulong _heldEpoch;
 
     /// <summary>The view that this node has proposed and not yet installed or given up.</summary>
@@ -85,12 +94,17 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// stalled disks have not answered, and the proposal only adds nodes that cannot replace their votes. Continuing
     /// without them would trade a view with quorum for one without (a-first-start-beside-a-stalled-disk-keeps-quorum).
     /// </summary>
-    public bool MustProposeAgain(Instant now) =>
-        Proposal is { Propose.Members: var members } proposal && state is { View.Nodes: var present, IsSpent: false }
-        && members != present && members.Contains(present) && now - proposal.AskedAt >= state.Deadline(members)
-        && (present & state.Contacts.SlowDisks).Contains(proposal.Missing)
-        && state.Contacts.WinsOutright(present) && proposal.FindVoters() is var rest
-        && (state.Electorates.Quorum?.Decide(rest).IsLost ?? !state.Contacts.WinsOutright(rest));
+    public bool MustProposeAgain(Instant now)
+    {
+        if (Proposal is not { Propose.Members: var members } proposal) return false;
+        if (state is not { View.Nodes: var present, IsSpent: false }) return false;
+        var onlyAddsNodes = members != present && members.Contains(present);
+        if (!onlyAddsNodes || now - proposal.AskedAt < state.Deadline(members)) return false;
+        var onlySlowDisksAreMissing = (present & state.Contacts.SlowDisks).Contains(proposal.Missing);
+        if (!onlySlowDisksAreMissing || !state.Contacts.WinsOutright(present)) return false;
+        var voters = proposal.FindVoters();
+        return state.Electorates.Quorum?.Decide(voters).IsLost ?? !state.Contacts.WinsOutright(voters);
+    }
 
     /// <summary>
     /// Returns the nodes that are overdue in the current agreement: those that have not answered our proposal, or the
@@ -137,10 +151,12 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         }
 
         // Ignore the proposal if this node sees a better partition, because it would not stay for long.
-        if (!state.Group(now, effects, out var isLeftOver).Contains(from) && !isLeftOver) return;
+        var group = state.Group(now, effects, out var isLeftOver);
+        if (!group.Contains(from) && !isLeftOver) return;
+
         // The promised view may be on its way, and a node that it leaves out must not draw its members away.
-        if (state.Phase == MembershipPhase.Promised && !_promised.Contains(from)
-            && now - _promisedAt < state.Timing.Heartbeat && state.Contacts.WinsOutright(_promised)) return;
+        var hasJustPromised = state.Phase == MembershipPhase.Promised && now - _promisedAt < state.Timing.Heartbeat;
+        if (hasJustPromised && !_promised.Contains(from) && state.Contacts.WinsOutright(_promised)) return;
         // Links drop messages between nodes that are not yet in contact, so wait. The proposer will retry soon.
         var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
         if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;
@@ -216,7 +232,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             effects.After(state.Deadline(proposal.Propose.Members), LookDue.Instance);
         }
 
-        return proposal.Missing.IsEmpty && !TryComplete(now, proposal, effects);
+        if (!proposal.Missing.IsEmpty) return false;
+        var isComplete = TryComplete(now, proposal, effects);
+        return !isComplete;
     }
 
     /// <summary>
@@ -245,7 +263,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(state.Phase == MembershipPhase.Stable, state.Phase);
         promise.Note(reject.Promised);
         GiveUp(effects);
-        if (_rejections++ == 0) return true;
+        var isFirstRejection = _rejections == 0;
+        _rejections++;
+        if (isFirstRejection) return true;
         _proposeFrom = now + state.Timing.Heartbeat;
         effects.After(state.Timing.Heartbeat, LookDue.Instance);
         return false;
@@ -261,9 +281,13 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     }
 
     /// <summary>Whether a view has the id of the promised view but differs from what was proposed.</summary>
-    public bool Contradicts(View view) =>
-        view.Id == promise.View && view.Id != state.View?.Id && view.IncarnationOf(state.Self) == state.Incarnation
-        && (view.Nodes != _promised || view.Level != promise.Level || !(_named - _promised).Contains(view.Remotes));
+    public bool Contradicts(View view)
+    {
+        var isPendingView = view.Id == promise.View && view.Id != state.View?.Id;
+        if (!isPendingView || view.IncarnationOf(state.Self) != state.Incarnation) return false;
+        var proposedRemotes = _named - _promised;
+        return view.Nodes != _promised || view.Level != promise.Level || !proposedRemotes.Contains(view.Remotes);
+    }
 
     /// <summary>
     /// Installs a view if it results from the proposal that this node promised last. Any other view is late or not
@@ -319,7 +343,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             return false;
         }
 
-        if (view.Level < state.Speaks.Newest && state.CommonLevel(view.Nodes, StrangersTo(view)) is var level
+        var speaksNewerLevel = view.Level < state.Speaks.Newest;
+        var level = speaksNewerLevel ? state.CommonLevel(view.Nodes, StrangersTo(view)) : view.Level;
+        if (speaksNewerLevel
             && level > view.Level)
         {
             promise.NoteLevel(level);

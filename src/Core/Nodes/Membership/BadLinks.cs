@@ -51,9 +51,10 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
         var others = (staying & heard) - bad;
         if (!votes.WinsOutright(others)) return BlamedByNewcomers(bad & members, members);
         foreach (var node in bad)
-            if (((members.Contains(node) && !isSpent) || IsOnlyNarrow(node, others))
-                && IsInContactWithAll(node, others))
-                bad -= node;
+        {
+            var isTolerable = (members.Contains(node) && !isSpent) || IsOnlyNarrow(node, others);
+            if (isTolerable && IsInContactWithAll(node, others)) bad -= node;
+        }
         return bad;
     }
 
@@ -68,9 +69,10 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
             return NodeSet.Empty;
         var one = ends.Lowest;
         var other = (ends - ends.Lowest).Lowest;
-        var more = (connectivity.Said[
-            one.Index].Hears - members).Count - (connectivity.Said[other.Index].Hears - members).Count;
-        return more == 0 ? NodeSet.Empty : NodeSet.Of(more > 0 ? other : one);
+        var outsidersOfOne = (connectivity.Said[one.Index].Hears - members).Count;
+        var outsidersOfOther = (connectivity.Said[other.Index].Hears - members).Count;
+        if (outsidersOfOne == outsidersOfOther) return NodeSet.Empty;
+        return NodeSet.Of(outsidersOfOne > outsidersOfOther ? other : one);
     }
 
     /// <summary>
@@ -131,8 +133,10 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
         return true;
     }
 
-    private NodeSet HeardInFullBy(NodeId node) =>
-        connectivity.Said[node.Index] is var heartbeat && heartbeat.HasStalled
-            ? heartbeat.Hears - heartbeat.Narrow
-            : heartbeat.Hears;
+    /// <summary>Returns the nodes that a node hears. Once a delivery has stalled, those behind narrow links do not count.</summary>
+    private NodeSet HeardInFullBy(NodeId node)
+    {
+        var heartbeat = connectivity.Said[node.Index];
+        return heartbeat.HasStalled ? heartbeat.Hears - heartbeat.Narrow : heartbeat.Hears;
+    }
 }

@@ -53,6 +53,7 @@ internal sealed class BrokenLinks
             {
                 if (other.Index < one.Index) continue;
                 var since = SinceOf(one, other) ?? now;
+                // The timing's Patience is the length of the grace period.
                 if (since == now) effects.After(timing.Patience, LookDue.Instance);
                 _breaks.Add(new Break(one, other, since));
             }

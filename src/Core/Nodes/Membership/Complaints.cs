@@ -28,6 +28,8 @@ internal sealed class Complaints(MembershipState state)
     private static readonly TimeSpan Exclusion = TimeSpan.FromMinutes(1);
 
     private readonly List<Complaint> _open = [];
+
+    // A renewal is the request for a new view. These fields hold its back-off, and whether one is pending.
     private Instant _renewFrom;
     private int _renewals;
     private bool _isRenewalWanted;
@@ -96,7 +98,8 @@ internal sealed class Complaints(MembershipState state)
         if (_open.Count == 0) return;
         if (_isRenewalWanted && now >= _renewFrom && state.Phase == MembershipPhase.Stable)
         {
-            var pause = new TimeSpan(state.Timing.Consensus.Ticks << Math.Min(_renewals++, MaxDoublings));
+            var pause = new TimeSpan(state.Timing.Consensus.Ticks << Math.Min(_renewals, MaxDoublings));
+            _renewals++;
             _isRenewalWanted = false;
             _renewFrom = now + pause;
             state.Outdate();
@@ -119,7 +122,11 @@ internal sealed class Complaints(MembershipState state)
     {
         _open.RemoveAll(each => each.Node == node && each.Incarnation != state.IncarnationOf(node));
         var complaint = _open.Find(each => each.Node == node);
-        if (complaint is null) _open.Add(complaint = new Complaint(node, state.IncarnationOf(node)));
+        if (complaint is null)
+        {
+            complaint = new Complaint(node, state.IncarnationOf(node));
+            _open.Add(complaint);
+        }
         complaint.Until = now + Memory;
         if (now >= complaint.TimerAt) Arm(now, complaint, effects);
         return complaint;

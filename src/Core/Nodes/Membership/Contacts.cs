@@ -11,20 +11,33 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 {
+    // By node index: the nodes with which that node is in contact.
     private NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);
     private Majorities _votes = new(new Votes(configuration.Nodes), ZoneTree.Of(configuration.Nodes));
     private readonly BrokenLinks _broken = new();
     private NodeSet _nodes = NodeSet.Of(self);
+
+    // The owner, and every node that it or one of its contacts hears.
     private NodeSet _heard;
+
+    // The nodes with slow disks that are left out, so that recovery from a lost member need not wait for them.
     private NodeSet _spared;
+
+    // The lossy members that lose large packets, if another member can coordinate.
     private NodeSet _narrow;
+
+    // The nodes found to have a new disk since the view was installed. Their votes do not count yet.
     private NodeSet _newDisks;
+
+    // The nodes that only others hear, and the ends of bad links. Both are empty if there may be a quorum.
     private NodeSet _hearsay;
     private NodeSet _withBadLinks;
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
     private bool _isExcluded;
+
+    // Since when a majority has been in a newer view without the owner.
     private Instant? _replacedAt;
 
     // The nodes that are left out first if one of their links is broken.
@@ -76,10 +89,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public void Update(
         Instant now, Connectivity connectivity, View? view, NodeSet refused, bool isSpent, Effects effects)
     {
-        _heard = _nodes = connectivity.HeardBy(connectivity.Reachable) + self;
+        _nodes = connectivity.HeardBy(connectivity.Reachable) + self;
+        _heard = _nodes;
         _nodes.MakeRoomIn(ref _of);
         SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
-        _precedence.Update(_nodes, connectivity, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
+        var isViewRecent = IsNew(now, view, effects);
+        _precedence.Update(_nodes, connectivity, view, isViewRecent, SlowDisks, RankingVotes(view));
         var own = _precedence.MembersWith(self);
         Members = _votes.Quorum is not null && WinsOutright(own) ? own : _precedence.Majority;
         var mayHaveQuorum = !Members.IsEmpty || WinsOutright(view?.Nodes ?? NodeSet.Empty);
@@ -100,6 +115,20 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         // An excluded node's report of whom it hears may be long out of date.
         var others = connectivity.HeardBy(connectivity.Reachable - excluded) - excluded;
         _nodes = (_isExcluded ? NodeSet.Empty : others) + self;
+        FindMutualContacts(connectivity);
+        if (view is not null) KeepOpenBreaks(now, connectivity, view, effects);
+        _lossy = view?.Level >= FeatureLevel.BadLinks
+            ? Lossy.Find(now, links, Members, view.InSameLifeAs(connectivity), configuration.Timing.Token)
+            : NodeSet.Empty;
+        var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
+        _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(Members) : NodeSet.Empty;
+        LeaveOutSlowDisks();
+        Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes), _nodes, self, _heard);
+    }
+
+    /// <summary>Computes each node's contacts: the nodes that it hears and that hear it.</summary>
+    private void FindMutualContacts(Connectivity connectivity)
+    {
         // For a node that only others hear, derive its contacts from the reports of those others.
         foreach (var node in _nodes)
             _of[node.Index] =
@@ -109,22 +138,20 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             foreach (var other in _of[node.Index])
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
-        if (view is not null) KeepOpenBreaks(now, connectivity, view, effects);
-        _lossy = view?.Level >= FeatureLevel.BadLinks
-            ? Lossy.Find(now, links, Members, view.InSameLifeAs(connectivity), configuration.Timing.Token)
-            : NodeSet.Empty;
-        var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
-        _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & connectivity.NarrowAmong(Members) : NodeSet.Empty;
-        // Recovery from a lost member does not wait for the promise of a slow disk.
+    }
+
+    /// <summary>Leaves out the nodes with slow disks when a member is lost, so that recovery does not wait for their promises.</summary>
+    private void LeaveOutSlowDisks()
+    {
         _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= _spared;
-        // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
-        if (!_spared.IsEmpty && !WinsOutright(OwnGroup(out var isLeftOver) - _newDisks) && !isLeftOver)
-        {
-            _nodes |= _spared;
-            _spared = NodeSet.Empty;
-        }
-        Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes), _nodes, self, _heard);
+        if (_spared.IsEmpty) return;
+
+        // Take them back if the rest lack a majority, because a node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+        var group = OwnGroup(out var isLeftOver);
+        if (WinsOutright(group - _newDisks) || isLeftOver) return;
+        _nodes |= _spared;
+        _spared = NodeSet.Empty;
     }
 
     /// <summary>
@@ -136,11 +163,13 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet OwnGroup(out bool isLeftOver)
     {
         isLeftOver = _isExcluded;
-        for (var rest = _nodes;; isLeftOver = true)
+        var rest = _nodes;
+        while (true)
         {
             var group = BestGroupOf(rest);
             if (group.Contains(self)) return group;
             rest -= group;
+            isLeftOver = true;
         }
     }
 
@@ -180,6 +209,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return leader;
     }
 
+    /// <summary>Records when the view was first seen, and returns whether that was less than the consensus timeout ago.</summary>
     private bool IsNew(Instant now, View? view, Effects effects)
     {
         if (view is null) return false;
@@ -258,6 +288,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return group;
     }
 
+    /// <summary>Adds nodes to the group, the best connected first, as long as all of the group stay in contact.</summary>
     private void Choose(NodeSet among, ref NodeSet group)
     {
         var candidates = among;
@@ -269,7 +300,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             var sound = candidates - _lossy;
             foreach (var node in sound.IsEmpty ? candidates : sound)
             {
-                // If votes are equal, prefer the choice that leaves out fewer nodes.
+                // The score compares the chance of quorum first, then the votes, then the number of nodes.
                 var contacts = (_of[node.Index] & among) + node;
                 long count = _votes.Of(contacts) * (among.Count + 1) + contacts.Count;
                 count += (long)_votes.RankOf(contacts | group) * int.MaxValue;
@@ -295,10 +326,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// decide. These prefer the end without a bad link: a quorum with the other end would break at the next burst of
     /// losses, and each change of sides gets a node fenced (a-node-without-quorum-prefers-the-peer-with-good-links).
     /// </summary>
-    private bool IsPreferred(NodeId node, NodeId other) =>
-        _hearsay.Contains(node) != _hearsay.Contains(other) ? _hearsay.Contains(other)
-        : _withBadLinks.Contains(node) != _withBadLinks.Contains(other) ? _withBadLinks.Contains(other)
-        : _precedence.IsBefore(node, other);
+    private bool IsPreferred(NodeId node, NodeId other)
+    {
+        if (_hearsay.Contains(node) != _hearsay.Contains(other)) return _hearsay.Contains(other);
+        if (_withBadLinks.Contains(node) != _withBadLinks.Contains(other)) return _withBadLinks.Contains(other);
+        return _precedence.IsBefore(node, other);
+    }
 
     private bool AreAllInContact(NodeSet nodes)
     {
@@ -340,7 +373,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             var peers = (Members.Contains(node) ? judges & Members : judges) - node;
             foreach (var peer in peers)
             {
-                if (!(peer == self ? own : connectivity.Said[peer.Index].Refuses).Contains(node)) continue;
+                var refusals = peer == self ? own : connectivity.Said[peer.Index].Refuses;
+                if (!refusals.Contains(node)) continue;
                 if (peer != self && IsForgiven(connectivity, peer, node)) continue;
                 count += _precedence.IsBefore(peer, node) ? peers.Count : 1;
             }

@@ -17,6 +17,8 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private int _level;
     private View? _view;
     private ElectorateProposer? _proposer;
+
+    // The last report sent to the coordinator in this view; null until the log has caught up.
     private VoterReady? _ready;
     private WitnessSeen _witness = new(0);
 
@@ -105,12 +107,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
                 OnProposed(proposed, effects);
                 break;
             case ElectorateCommitted done when done.View == _view?.Id && done.Attempt == _ready?.Attempt:
-                Store(History.EstablishedBy(_view.Nodes), Known, effects);
-                Quorum = Quorum?.After(History.Newest);
-                _proposer?.OnEstablished();
-                effects.Raise(new ElectorateEstablished(done.View, History.Newest));
-                if (History.Newest.HandedOverIn == done.View.Packed)
-                    effects.Send(_view.Coordinator, new HandoverStored(done.View, done.Attempt));
+                OnCommitted(_view, done, effects);
                 break;
         }
 
@@ -146,6 +143,16 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         _ => false,
     };
 
+    private void OnCommitted(View view, ElectorateCommitted committed, Effects effects)
+    {
+        Store(History.EstablishedBy(view.Nodes), Known, effects);
+        Quorum = Quorum?.After(History.Newest);
+        _proposer?.OnEstablished();
+        effects.Raise(new ElectorateEstablished(committed.View, History.Newest));
+        if (History.Newest.HandedOverIn == committed.View.Packed)
+            effects.Send(view.Coordinator, new HandoverStored(committed.View, committed.Attempt));
+    }
+
     private void OnProposed(ElectorateProposed proposed, Effects effects)
     {
         // A later view built on our earlier report would not know this attempt. A gap means that messages were lost.
@@ -162,6 +169,9 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         effects.Send(_view.Coordinator, _ready);
     }
 
-    private void Store(ElectorateHistory history, ViewId known, Effects effects) =>
-        effects.Write(_stored = new ElectorateRecord(_generation, history, known));
+    private void Store(ElectorateHistory history, ViewId known, Effects effects)
+    {
+        _stored = new ElectorateRecord(_generation, history, known);
+        effects.Write(_stored);
+    }
 }

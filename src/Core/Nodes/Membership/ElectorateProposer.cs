@@ -7,8 +7,14 @@ namespace Ocf.Nodes;
 internal sealed class ElectorateProposer(View view)
 {
     private readonly VoterReady?[] _reports = new VoterReady?[view.Nodes.IndexLimit];
+
+    // The members that have not yet reported the current attempt as stored.
     private NodeSet _awaited = view.Nodes;
+
+    // The members that reach the enrolled witness, as last reported.
     private NodeSet _reaching;
+
+    // The members that stay when others leave, and so must be handed the deciding vote.
     private NodeSet _heirs;
 
     // The heirs that may not know yet that the handover is established.
@@ -48,9 +54,12 @@ internal sealed class ElectorateProposer(View view)
     {
         var reaching =
             view.Nodes.Where(node => enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled));
-        if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
+        if (reaching == _reaching) return;
+        _reaching = reaching;
+        effects.Raise(new WitnessReached(view.Id, reaching));
     }
 
+    /// <summary>Proposes the next electorate, if one is needed and no attempt is under way.</summary>
     public void Advance(ViewQuorum quorum, ElectorateHistory history, ClusterConfiguration cluster, Effects effects)
     {
         if (_isUnderWay || !_awaited.IsEmpty || quorum.Target is not { } wanted) return;
@@ -60,7 +69,8 @@ internal sealed class ElectorateProposer(View view)
         if (wanted.Decide(view.Nodes, cluster).IsLost || history.NextTowards(wanted) is not { } next) return;
         _isUnderWay = true;
         _awaited = view.Nodes;
-        var attempt = new ElectorateProposed(view.Id, ++_attempt, next);
+        _attempt++;
+        var attempt = new ElectorateProposed(view.Id, _attempt, next);
 
         // A node that has stored a handover can never win without its heirs, so they must first prove that they are
         // alive (no-vote-is-handed-to-a-node-that-has-just-died).

@@ -10,6 +10,8 @@ internal sealed class Grace(MembershipState state)
 {
     private Instant? _since;
     private Instant? _checksAt;
+
+    // Whether better connected nodes formed a group without this node ("left over") at the last check.
     private bool _wasLeftOver;
 
     /// <summary>No view is due any more.</summary>
@@ -33,7 +35,8 @@ internal sealed class Grace(MembershipState state)
         _wasLeftOver = isLeftOver;
         var rest = Of(group, isLeftOver) - (now - _since.Value);
         if (rest <= TimeSpan.Zero) return true;
-        if (_checksAt is { } next && next > now && next <= now + rest) return false;
+        var isTimerSoonEnough = _checksAt is { } next && next > now && next <= now + rest;
+        if (isTimerSoonEnough) return false;
         _checksAt = now + rest;
         effects.After(rest, LookDue.Instance);
         return false;

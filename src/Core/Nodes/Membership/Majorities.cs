@@ -37,6 +37,9 @@ internal readonly record struct Majorities(
     /// Returns a rank that is higher for nodes that are more likely to have quorum, or zero if their votes alone decide
     /// that.
     /// </summary>
-    public int RankOf(NodeSet nodes) =>
-        Quorum is not null ? (int)Quorum.Foresee(nodes).Outcome : Zones.Count > 0 && WinsOutright(nodes) ? 1 : 0;
+    public int RankOf(NodeSet nodes)
+    {
+        if (Quorum is not null) return (int)Quorum.Foresee(nodes).Outcome;
+        return Zones.Count > 0 && WinsOutright(nodes) ? 1 : 0;
+    }
 }

@@ -60,7 +60,11 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     private readonly Agreement _agreement;
     private readonly Grace _grace;
     private readonly Changeover _changeover = new();
+
+    // The leader whose proposal this node waits for, since when, and for how long. Null if it waits for none.
     private (NodeId Leader, Instant Since, TimeSpan Deadline)? _awaited;
+
+    // The joiners last reported with JoinersPromised.
     private NodeSet _joiners;
 
     public Membership(NodeId self, ClusterConfiguration configuration)
@@ -79,25 +83,29 @@ public sealed class Membership : IMembership, IDescribed, IInspected
 
     IEnumerable<Finding> IInspected.Findings => _state.Complaints.Findings.Concat(OfLevel);
 
-    private IEnumerable<Finding> OfLevel =>
-        View is { } view && view.Level < _state.Speaks.Newest && view.Nodes != _state.Configured
-            ?
-            [
-                LevelHeldBack.Of(
-                    $"{view.Level}",
-                    view.Level < FeatureLevel.ReplicatedState
-                        ? "; locks, groups and the replicated state need level 2"
-                        : ""),
-            ]
-            : [];
+    private IEnumerable<Finding> OfLevel
+    {
+        get
+        {
+            if (View is not { } view || view.Level >= _state.Speaks.Newest || view.Nodes == _state.Configured) return [];
+            var missingFeatures = view.Level < FeatureLevel.ReplicatedState
+                ? "; locks, groups and the replicated state need level 2"
+                : "";
+            return [LevelHeldBack.Of($"{view.Level}", missingFeatures)];
+        }
+    }
 
     public void Step(in Input input, Effects effects)
     {
-        if (StepEvent(input, effects)) Consider(input.Now, effects);
+        var mustReconsider = StepEvent(input, effects);
+        if (mustReconsider) Consider(input.Now, effects);
         if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _awaited = null;
         if (Phase == MembershipPhase.Promised) _grace.OnPromised();
         if (_agreement.Joiners != _joiners)
-            effects.Raise(new JoinersPromised(_joiners = _agreement.Joiners, View?.Id ?? ViewId.None));
+        {
+            _joiners = _agreement.Joiners;
+            effects.Raise(new JoinersPromised(_joiners, View?.Id ?? ViewId.None));
+        }
         Invariant.That(
             _agreement.Proposal is null || Phase == MembershipPhase.Stable, _agreement.Proposal?.Epoch, Phase);
         Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch, View, _promise.Epoch);
@@ -159,13 +167,15 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 return true;
             case TakeoverBegun takeover:
                 _promise.Note(takeover.Epoch);
-                return _state.IsSpent = true;
+                _state.IsSpent = true;
+                return true;
             case LookDue:
                 return true;
             case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
             case HandoverWanted:
                 var needsView = StepQuorum(input, effects);
-                return _state.CountByElectorates() || needsView;
+                var hasWeighingChanged = _state.CountByElectorates();
+                return hasWeighingChanged || needsView;
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:
@@ -196,8 +206,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     {
         switch (input.Event)
         {
-            // Founders have nothing to catch up with. Below level 4 a new node stores no evidence of its cluster, so
-            // without a vote it could help to found another one.
+            // In two cases a new node gets its vote as soon as its view has quorum, without waiting for its log. If all members are new, they are founders and have nothing to catch up with. And below level 4 a new node stores no evidence of its cluster, so without a vote it could help to found another one.
             case PastIsKnown known when known.View == View?.Id && _promise.IsNew
                 && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
                 _state.Electorates.OnPastKnown(effects);
@@ -354,8 +363,12 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     /// Whether to delay a proposal for a member behind a link that may heal. Such a member is not dropped merely to
     /// admit a newcomer, nor if the view needs its votes (a-slow-disk-is-kept-when-two-members-are-lost).
     /// </summary>
-    private bool WaitsForLink(NodeSet group) => !Reachable.Contains(group) && (!_state.Contacts.HasLostMember
-        || (_state.Contacts.WinsOutright(group) && !_state.Contacts.WinsOutright(group & Reachable)));
+    private bool WaitsForLink(NodeSet group)
+    {
+        if (Reachable.Contains(group)) return false;
+        if (!_state.Contacts.HasLostMember) return true;
+        return _state.Contacts.WinsOutright(group) && !_state.Contacts.WinsOutright(group & Reachable);
+    }
 
     private bool IsViewDue(NodeSet group) =>
         !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;
@@ -364,8 +377,15 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     /// Whether an unfit coordinator should hand over, by becoming the youngest member of the next view. This requires a
     /// fit successor, or each view would call for another (a-slow-disk-without-a-successor-keeps-its-view).
     /// </summary>
-    private bool IsHandOverDue => View is { } view && _state.Contacts.UnfitToLead is var unfit
-        && unfit.Contains(view.Coordinator) && !unfit.Contains(view.Nodes);
+    private bool IsHandOverDue
+    {
+        get
+        {
+            if (View is not { } view) return false;
+            var unfit = _state.Contacts.UnfitToLead;
+            return unfit.Contains(view.Coordinator) && !unfit.Contains(view.Nodes);
+        }
+    }
 
     /// <summary>
     /// Waits for the leader's proposal. A leader that does not propose in time is refused, and the next oldest member

@@ -42,6 +42,8 @@ public sealed partial record Propose(
 /// to be in a view.
 /// </summary>
 /// <param name="IsNew">The node may have forgotten what it promised before.</param>
+/// <param name="Born">The epoch in which the sender joined its current view; zero without a view.</param>
+/// <param name="View">The sender's current view, as one number.</param>
 /// <param name="Level">The protocol level that the sender has promised: the proposed one, or a newer one.</param>
 /// <param name="Before">The last view that the node promised to another proposer, as one number.</param>
 /// <param name="Required">The nodes that a quorum with this node needs, while <c>two-node</c> changes.</param>

@@ -10,12 +10,20 @@ namespace Ocf.Nodes;
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
     private (ulong, int, NodeSet, bool) _reportedBeacon;
+
+    // The last snapshot from liveness, which still includes remote and dismissed nodes.
     private Connectivity? _withRemotes;
     private NodeSet _remotes;
+
+    // A new configuration whose timeouts are not in force yet; see ApplyTimeouts.
     private ClusterConfiguration? _next;
     private NodeSet _members = configuration.MemberNodes;
+
+    // The nodes that are about to be removed from the configuration, and those added to it that have not joined yet.
     private NodeSet _dismissed;
     private NodeSet _added;
+
+    // Whether the barred nodes are admitted after all, because there would be no majority without them.
     private bool _needsBarred;
 
     // The members with which this node has had no contact since it installed the view.
@@ -89,11 +97,17 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// The barred nodes that would join now, and are refused instead. Empty if the members have no majority, because
     /// they may then need those nodes or, in a two-node cluster, be fenced by them in turn.
     /// </summary>
-    public NodeSet KeptOut =>
-        !Barred.IsEmpty && View is { Level: >= FeatureLevel.BadLinks } view && Connectivity is { } connectivity
-        && Contacts.WinsOutright(view.Nodes & connectivity.Reachable) && !_needsBarred
-            ? (Barred & connectivity.HeardBy(view.Nodes)) - view.Nodes
-            : NodeSet.Empty;
+    public NodeSet KeptOut
+    {
+        get
+        {
+            if (Barred.IsEmpty || View is not { Level: >= FeatureLevel.BadLinks } view) return NodeSet.Empty;
+            if (Connectivity is not { } connectivity) return NodeSet.Empty;
+            var hasMajority = Contacts.WinsOutright(view.Nodes & connectivity.Reachable);
+            if (!hasMajority || _needsBarred) return NodeSet.Empty;
+            return (Barred & connectivity.HeardBy(view.Nodes)) - view.Nodes;
+        }
+    }
 
     /// <inheritdoc cref="RemotesWanted.Yielding"/>
     public NodeSet Yielding { get; private set; }
@@ -148,8 +162,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var last = Latest;
         Pair.OnReconfigured(last, next);
         _added |= next.AllNodes - last.AllNodes;
-        IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || next.Quorum != last.Quorum
-            || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next) || Electorates.IsOutdatedBy(next));
+        IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(last, next));
         _next = next;
         _members = next.MemberNodes;
         Votes.ApplyConfiguration(next);
@@ -157,6 +170,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         if (_withRemotes is { } seen) UpdateConnectivity(seen);
         else ApplyTimeouts();
     }
+
+    private bool ChangesMembership(ClusterConfiguration last, ClusterConfiguration next) =>
+        next.Quorum != last.Quorum || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next)
+        || Electorates.IsOutdatedBy(next);
 
     /// <summary>
     /// Applies the new timeouts once all reachable members have them. A member whose timeout for the view is shorter
@@ -170,7 +187,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
                 if (connectivity.Said[peer.Index].Configuration != SettingList.Of(_next).Hash)
                     return;
         Contacts.ApplyConfiguration(_next);
-        (configuration, Refusals.First, _next) = (_next, _next.Timing.Consensus, null);
+        configuration = _next;
+        Refusals.First = _next.Timing.Consensus;
+        _next = null;
     }
 
     public void Apply(RemotesWanted wanted)
@@ -195,8 +214,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(incarnations[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
-        if (PairRules.HalfHasQuorum(Latest) || Contacts.WinsOutright(members) || Contacts.CanFound(members)
-            || Electorates.Quorum?.Decide(members).IsLost == false)
+        var mayHaveQuorum = PairRules.HalfHasQuorum(Latest) || Contacts.WinsOutright(members)
+            || Contacts.CanFound(members) || Electorates.Quorum?.Decide(members).IsLost == false;
+        if (mayHaveQuorum)
             foreach (var remote in _remotes & RemotesFor(members))
                 incarnations[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
         return incarnations;
@@ -214,7 +234,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             view, self, view.LastLifeOf(self), Incarnation);
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0, view, View);
         View = view;
-        (Phase, IsOutdated) = (MembershipPhase.Stable, Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(Latest));
+        Phase = MembershipPhase.Stable;
+        IsOutdated = Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(Latest);
         Electorates.OnInstalled(view);
         CountByElectorates();
         _added -= view.Nodes;
@@ -352,10 +373,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // a-view-is-not-renewed-again-while-a-link-stays-broken).
         var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
         var isMajority = View is not null && Contacts.WinsOutright(View.Nodes);
-        var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused, isMajority);
+        var beacon = Beacon | (asksForView ? ViewId.Spent : 0);
+        var telling = (beacon, level, Refused, isMajority);
         if (telling == _reportedBeacon) return;
         _reportedBeacon = telling;
-        effects.Raise(new BeaconSet(telling.Item1, level, Refused, isMajority));
+        effects.Raise(new BeaconSet(beacon, level, Refused, isMajority));
         if (!KeptOut.IsEmpty) effects.Raise(new NodesKeptOut(KeptOut));
     }
 }

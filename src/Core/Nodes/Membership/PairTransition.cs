@@ -17,6 +17,8 @@ namespace Ocf.Nodes;
 internal sealed class PairTransition
 {
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
+
+    // Under the votes promised last: the two nodes if they are a pair, and whether one of them alone has quorum.
     private NodeSet _pair;
     private bool _halfHasQuorum;
 
@@ -92,8 +94,8 @@ internal sealed class PairTransition
     {
         if (view.Level < FeatureLevel.PairProofs) return;
         if (view.After != 0 && view.After == _inStep && view.Nodes == _pair) _inStep = view.Id.Packed;
-        if (_pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required) && view.After != 0)
-            EndedAfter = view.After;
+        var hasBothUnderNewVotes = _pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
+        if (hasBothUnderNewVotes && view.After != 0) EndedAfter = view.After;
 
         // Without electorates, only another member's proof can have emptied the view's required nodes.
         if (LastPairView != 0 && (LastPairView == EndedAfter || view is { Required.IsEmpty: true, Electorates: null }))
@@ -126,8 +128,9 @@ internal sealed class PairTransition
 
     private void Store(Effects effects)
     {
-        if ((_pair, Required, LastPairView) != (_stored.Pair, _stored.Required, _stored.LastPairView))
-            effects.Write(_stored = new(_pair, Required, LastPairView));
+        if ((_pair, Required, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView)) return;
+        _stored = new(_pair, Required, LastPairView);
+        effects.Write(_stored);
     }
 }
 

@@ -52,9 +52,10 @@ internal sealed class Precedence(NodeSet configured)
         ref readonly var one = ref _places[node.Index];
         ref readonly var two = ref _places[other.Index];
         if (one.View == two.View)
-            return one.IsSlow != two.IsSlow ? two.IsSlow
-                : one.Age != two.Age ? one.Age < two.Age
-                : node.Index < other.Index;
+        {
+            if (one.IsSlow != two.IsSlow) return two.IsSlow;
+            return one.Age != two.Age ? one.Age < two.Age : node.Index < other.Index;
+        }
         if (Majority.Contains(node) != Majority.Contains(other)) return Majority.Contains(node);
         if (one.Members.Count != two.Members.Count) return one.Members.Count > two.Members.Count;
         return one.View.Founder == two.View.Founder

@@ -12,7 +12,11 @@ internal sealed class Promise(NodeSet configured)
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
     private ulong[] _sharedLastSeen = [];
     private ulong _incarnation;
+
+    // The number that distinguishes this node's store from those on its earlier disks.
     private ulong _store;
+
+    // Two kinds of evidence that the cluster exists: what was found at the start, and a view with a node that has a vote.
     private bool _hasEvidence;
     private bool _hasMetCluster;
 
@@ -50,8 +54,14 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>
     /// The newest incarnation of each node, as a copy that messages and records share until an incarnation changes.
     /// </summary>
-    public IReadOnlyList<ulong> LastSeen =>
-        _sharedLastSeen.AsSpan().SequenceEqual(_lastSeen) ? _sharedLastSeen : _sharedLastSeen = [.. _lastSeen];
+    public IReadOnlyList<ulong> LastSeen
+    {
+        get
+        {
+            if (!_sharedLastSeen.AsSpan().SequenceEqual(_lastSeen)) _sharedLastSeen = [.. _lastSeen];
+            return _sharedLastSeen;
+        }
+    }
 
     /// <summary>The newest protocol level that this node promised to speak.</summary>
     public int Level { get; private set; }
@@ -65,7 +75,8 @@ internal sealed class Promise(NodeSet configured)
     public void Restore(Started started, bool isFounded)
     {
         Invariant.That(Epoch == 0, Epoch);
-        Level = HighestLevel = started.Level;
+        HighestLevel = started.Level;
+        Level = started.Level;
         _incarnation = started.Incarnation;
         _store = started.Store;
 
@@ -95,7 +106,7 @@ internal sealed class Promise(NodeSet configured)
         configured.MakeRoomIn(ref _lastSeen);
     }
 
-    /// <summary>Whether it is the very proposal that was promised last.</summary>
+    /// <summary>Whether this is exactly the proposal that was promised last.</summary>
     public bool IsFor(Propose propose, NodeId founder) =>
         propose.Epoch == Epoch && founder == Founder && propose.LifeOf(founder) == FounderIncarnation;
 
@@ -106,7 +117,9 @@ internal sealed class Promise(NodeSet configured)
     public void RaiseLevel(int level, Effects effects)
     {
         NoteLevel(level);
-        if (level > Level) effects.Write(new LevelRecord(Level = level));
+        if (level <= Level) return;
+        Level = level;
+        effects.Write(new LevelRecord(level));
     }
 
     public void Give(Propose propose, NodeId founder, Effects effects)

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>That incarnation of a node has durably promised a view with that epoch.</summary>
+/// <summary>Records that an incarnation of a node has durably promised a view with the given epoch.</summary>
 [Wire, Since(FeatureLevel.NewDisks)]
 public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch);
 
@@ -29,6 +29,7 @@ public sealed partial record PromiseMemory(
     internal static PromiseMemory After(ulong incarnation) =>
         new([new PromiseMark(incarnation, ulong.MaxValue)], Peers: []);
 
+    /// <summary>Whether this store lacks a promise that a peer remembers, which proves a rollback. A promise from before the oldest recorded incarnation cannot be checked.</summary>
     internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
         && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
 

@@ -15,7 +15,7 @@ internal sealed class Proposal(Propose propose)
     /// <summary>The members that have not answered yet.</summary>
     public NodeSet Missing { get; private set; } = propose.Members;
 
-    /// <summary>When the proposal left this node. The timeouts for the answers count from then.</summary>
+    /// <summary>When the proposal left this node; the maximum instant until then. The timeouts for the answers count from this time.</summary>
     public Instant AskedAt { get; set; } = new(long.MaxValue);
 
     public void Add(NodeId from, Accept accept)
@@ -84,6 +84,7 @@ internal sealed class Proposal(Propose propose)
     /// <summary>The nodes that have accepted, and have a vote.</summary>
     public NodeSet FindVoters() => propose.Members.Where(node => _accepts[node.Index] is { IsNew: false });
 
+    /// <summary>Returns the members whose stores lack a promise that another member remembers.</summary>
     private NodeSet FindWentBack()
     {
         var wentBack = NodeSet.Empty;

@@ -34,7 +34,8 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
     public void Add(NodeId node, Instant now, Effects effects)
     {
         Invariant.That(configured.Contains(node), configured, node);
-        var span = new TimeSpan(First.Ticks << Math.Min(_count[node.Index]++, MaxDoublings));
+        var span = new TimeSpan(First.Ticks << Math.Min(_count[node.Index], MaxDoublings));
+        _count[node.Index]++;
         _until[node.Index] = now + span;
         Nodes += node;
         effects.After(span, LookDue.Instance);

@@ -45,7 +45,8 @@ internal sealed class ViewQuorum
         {
             if (Members.Contains(_given.Configured)) return Ruling.Of(isWon: true, DecidingRule.Majority);
             var isFirst = InForce is [{ IsPlain: true }] || _given.History.Attempts[^1].View == _view.Id.Packed;
-            var ruling = Decide(Remembering.IsEmpty && InForce[0].IsPlain && isFirst ? Members : Remembering);
+            var isFounding = Remembering.IsEmpty && InForce[0].IsPlain && isFirst;
+            var ruling = Decide(isFounding ? Members : Remembering);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
             if (_given.Inherits) return Ruling.Of(isWon: true, DecidingRule.Witness);
 
@@ -145,6 +146,7 @@ internal sealed class ViewQuorum
             ? null
             : new ViewQuorum(view, given, cluster);
 
+    /// <summary>Whether these nodes overlap every set that can win under the electorate.</summary>
     private static bool MeetsEveryWinner(Electorate electorate, NodeSet nodes) =>
         electorate.Witness != WitnessScope.All && electorate.Weigh(nodes) > 0;
 

@@ -16,6 +16,8 @@ namespace Ocf.Nodes;
 internal sealed class VotesInForce(ClusterConfiguration first)
 {
     private Choice _inForce = new(first, VoteChange.HashOf(first));
+
+    // Votes that this node has applied and that no view here has yet, and the votes of the last promised proposal.
     private Choice? _next;
     private Choice? _promised;
 
@@ -28,8 +30,15 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     /// Whether <c>two-node</c>, and nothing else, has changed since the last promise. The hash need not cover it,
     /// because both rules agree on a view of both nodes, and any other view has one member.
     /// </summary>
-    public bool IsPromiseOutdated => _promised is { } promised && (_next ?? _inForce) is var newest
-        && promised.Hash == newest.Hash && promised.IsPair != newest.IsPair;
+    public bool IsPromiseOutdated
+    {
+        get
+        {
+            if (_promised is not { } promised) return false;
+            var newest = _next ?? _inForce;
+            return promised.Hash == newest.Hash && promised.IsPair != newest.IsPair;
+        }
+    }
 
     public void ApplyConfiguration(ClusterConfiguration next)
     {
@@ -71,9 +80,12 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     /// Whether this node can agree to a proposal's votes. A proposal at protocol level 1 names none; votes cannot
     /// change at that level, so nodes in contact have the same ones.
     /// </summary>
-    public bool Knows(Propose propose) => propose.Votes == 0 || propose.Votes == _next?.Hash
-        || (EarlierFor(propose) is var earlier && propose.Votes == earlier.Hash
-            && earlier.Members.Contains(propose.Members));
+    public bool Knows(Propose propose)
+    {
+        if (propose.Votes == 0 || propose.Votes == _next?.Hash) return true;
+        var earlier = EarlierFor(propose);
+        return propose.Votes == earlier.Hash && earlier.Members.Contains(propose.Members);
+    }
 
     /// <returns>The configuration with the promised votes.</returns>
     public ClusterConfiguration Promise(Propose propose)
@@ -97,7 +109,9 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         if (promised.Hash == before.Hash) return wasPair == _isPair ? null : promised.Configuration;
         // The node may have gone back to the old votes since its promise.
         var newest = _next ?? before;
-        (_inForce, _next) = newest.Hash == promised.Hash ? (newest, (Choice?)null) : (promised, newest);
+        var isNewestPromised = newest.Hash == promised.Hash;
+        _inForce = isNewestPromised ? newest : promised;
+        _next = isNewestPromised ? null : newest;
         return promised.Configuration;
     }
 

@@ -18,6 +18,8 @@ internal sealed class Authority(ClusterConfiguration votes)
     private readonly KnownStandings _standings = new();
     private MajorityRule _majority = new(votes.Nodes);
     private QuorumDecided? _decided;
+
+    // The nodes outside the view that are known to run no daemon.
     private NodeSet _gone;
 
     /// <summary>The event types that a component using this class must subscribe to.</summary>
@@ -73,7 +75,7 @@ internal sealed class Authority(ClusterConfiguration votes)
                 break;
             case NodesKnownOff report:
                 _standings.OnReport(report);
-                // The peer may know that this node has left, and would go on without what it then commits alone.
+                // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority. The peer may know that this node has left, and would later continue without what this node committed alone.
                 var learnsNothing = IsLeaving && PairRules.SurvivorCommitsAlone(votes);
                 _gone = learnsNothing ? _gone & _standings.Current.Gone : _standings.Current.Gone;
                 break;

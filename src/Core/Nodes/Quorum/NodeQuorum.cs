@@ -51,6 +51,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
 
     // What fencing has proved about the nodes outside the view.
     private readonly KnownStandings _standings = new();
+
+    // The identities of the witness stores whose votes the view still needs.
     private readonly List<ulong> _missingVotes = [];
     private readonly VoteWait _wait = new();
     private VoteWanted? _unsentClaim;
@@ -113,9 +115,18 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// still lists its members as new and may itself commit the property that forbids founding
     /// (founders-that-forbid-another-founding-keep-their-quorum).
     /// </summary>
-    private bool OnlyJoins => View is { } view && !(IsQuorate && _decided?.View.Id == view.Id)
-        && (view.OnlyJoins || (view.Newcomers == view.Nodes
-            && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
+    private bool OnlyJoins
+    {
+        get
+        {
+            if (View is not { } view) return false;
+            var hasQuorumInThisView = IsQuorate && _decided?.View.Id == view.Id;
+            if (hasQuorumInThisView) return false;
+            if (view.OnlyJoins) return true;
+            var areAllNew = view.Newcomers == view.Nodes;
+            return areAllNew && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true;
+        }
+    }
 
     /// <summary>
     /// The nodes known to run no daemon. Only fencing's report for the current view counts, because wait-for-all never
@@ -123,13 +134,18 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     /// </summary>
     private NodeSet Gone => _standings.AreReported ? _standings.Current.Gone & _configured : NodeSet.Empty;
 
-    private IEnumerable<Finding> Waits =>
-        IsWaiting ? [WaitsForAll.Of()]
-        : View?.Nodes.Contains(View.Required) == false ? [PairHasNotMet.Of()]
-        : View is { } view && !IsQuorate && Ruling?.IsLost != false
-            && (Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost)
-            ? [NewDiskHasNoVote.Of()]
-            : [];
+    private IEnumerable<Finding> Waits
+    {
+        get
+        {
+            if (IsWaiting) return [WaitsForAll.Of()];
+            if (View is not { } view) return [];
+            if (!view.Nodes.Contains(view.Required)) return [PairHasNotMet.Of()];
+            if (IsQuorate || Ruling?.IsLost == false) return [];
+            var winsWithNewDisks = Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost;
+            return winsWithNewDisks ? [NewDiskHasNoVote.Of()] : [];
+        }
+    }
 
     /// <summary>The majority, with a plug-in's rule for exact ties.</summary>
     /// <param name="name">At most 64 bytes. A rule that decides differently needs another name.</param>
@@ -157,17 +173,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 Decide(effects);
                 break;
             case ViewInstalled installed:
-                Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
-                View = installed.View;
-                _standings.OnView(View);
-                Judge(View);
-                Decide(effects);
-                Announce(effects);
+                OnViewInstalled(installed, effects);
                 break;
             case VotesChanged { Configuration: var votes } when _rule is MajorityRule or TwoNodeRule:
-                _configured = votes.MemberNodes;
-                _rule = PairRules.HalfHasQuorum(votes) ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
-                Apply(votes.Quorum);
+                OnVotesChanged(votes);
                 break;
             case Reconfigured changed:
                 Apply(changed.Next.Quorum);
@@ -189,9 +198,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 Decide(effects);
                 break;
             case NodesKnownOff off:
-                Invariant.That(off.Nodes.Contains(off.Fenced), off.Nodes, off.Fenced);
-                _standings.OnReport(off);
-                Decide(effects);
+                OnNodesKnownOff(off, effects);
                 break;
         }
 
@@ -227,6 +234,30 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         Refuses = refuses,
     };
 
+    private void OnViewInstalled(ViewInstalled installed, Effects effects)
+    {
+        Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
+        View = installed.View;
+        _standings.OnView(View);
+        Judge(View);
+        Decide(effects);
+        Announce(effects);
+    }
+
+    private void OnVotesChanged(ClusterConfiguration votes)
+    {
+        _configured = votes.MemberNodes;
+        _rule = PairRules.HalfHasQuorum(votes) ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
+        Apply(votes.Quorum);
+    }
+
+    private void OnNodesKnownOff(NodesKnownOff off, Effects effects)
+    {
+        Invariant.That(off.Nodes.Contains(off.Fenced), off.Nodes, off.Fenced);
+        _standings.OnReport(off);
+        Decide(effects);
+    }
+
     /// <summary>
     /// Applies new quorum options. A node that has already had a view without waiting does not start to wait. One that
     /// merely started with an outdated file does, or it would end the wait of all others.
@@ -240,7 +271,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
     private void Judge(View view)
     {
         Quorum = _node is null ? null : ViewQuorum.Of(view, _node.Configuration);
-        (Ruling, _unsentClaim) = (Quorum?.Ruling, Quorum?.Claim);
+        Ruling = Quorum?.Ruling;
+        _unsentClaim = Quorum?.Claim;
         _missingVotes.Clear();
         _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
         _unsentClaim ??= Quorum?.ClaimForRecord;
@@ -277,7 +309,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
         var service = IsQuorate || isPending ? ServiceState.Serving
             : isContending && !MustWait(View) ? ServiceState.Contending
             : ServiceState.Idle;
-        if (service != _service) effects.Raise(new ServiceChanged((_service = service).Value));
+        if (service != _service)
+        {
+            _service = service;
+            effects.Raise(new ServiceChanged(service));
+        }
 
         // A vote that this view could not use would only bar the other side.
         if (_unsentClaim is null || !mayWin || MustWait(View)) return;

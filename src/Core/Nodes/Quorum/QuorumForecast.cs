@@ -28,6 +28,8 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claim
     public bool WouldWin(ClusterConfiguration cluster, NodeSet nodes)
     {
         if (Rules is null && PairRules.HalfHasQuorum(cluster)) return nodes.Overlaps(cluster.MemberNodes);
+
+        // Without electorates, judge by the cluster file. Any nonzero identity makes its witness count as enrolled.
         var ruling = Rules?.Foresee(nodes)
             ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
         return ruling.Outcome == QuorumOutcome.Won || (!ruling.IsLost && Claimants?.Overlaps(nodes) != false);

@@ -10,6 +10,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class VoteWait
 {
+    // The view in which the wait began; null while there is no wait.
     private ViewId? _since;
 
     /// <summary>Starts or ends the wait as needed, and returns whether it is in progress.</summary>

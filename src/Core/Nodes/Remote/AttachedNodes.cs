@@ -26,6 +26,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private Connectivity? _connectivity;
     private QuorumDecided? _decided;
     private NodeSet _dismissed;
+
+    // Whether the view must be replaced, because contact with one of its remote nodes or messages to it were lost.
     private bool _isSpent;
 
     // When the view's remote nodes must have accepted it; null until Attach has been sent.
@@ -41,10 +43,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 _connectivity = changed.Connectivity;
                 break;
             case Reconfigured { Next: var next }:
-                configuration = next;
-                _refusals.First = next.Timing.Consensus;
-                _refusals.MakeRoomFor(next.AllNodes);
-                _reach.ApplyConfiguration(next);
+                OnReconfigured(next);
                 break;
             case NodesDismissed dismissed:
                 _dismissed = dismissed.Nodes;
@@ -56,9 +55,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 OnQuorumDecided(decided, effects);
                 break;
             case Attach attach when input.From == self && attach.View.Id == _decided?.View.Id:
-                _deadline = input.Now + configuration.Timing.Consensus;
-                effects.After(configuration.Timing.Consensus, LookDue.Instance);
-                effects.After(configuration.Timing.Join, new AttachDue(attach.View.Id));
+                OnAttachSent(input.Now, attach, effects);
                 break;
             case AttachDue due when _decided is { Quorate: true, View: var view } && view.Id == due.View:
                 Repeat(view, due, effects);
@@ -74,6 +71,22 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         if (configuration.RemoteNodes.IsEmpty) return;
         state.Add("remote nodes in contact", _reported.Nodes);
         state.Add("refuses for a while", _refusals.Nodes);
+    }
+
+    private void OnReconfigured(ClusterConfiguration next)
+    {
+        configuration = next;
+        _refusals.First = next.Timing.Consensus;
+        _refusals.MakeRoomFor(next.AllNodes);
+        _reach.ApplyConfiguration(next);
+    }
+
+    /// <summary>Starts the timeouts when this node receives its own <c>Attach</c>, which shows that the message has left.</summary>
+    private void OnAttachSent(Instant now, Attach attach, Effects effects)
+    {
+        _deadline = now + configuration.Timing.Consensus;
+        effects.After(configuration.Timing.Consensus, LookDue.Instance);
+        effects.After(configuration.Timing.Join, new AttachDue(attach.View.Id));
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
@@ -96,14 +109,16 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Coordinator == self && _deadline is not null);
         var behind = NodeSet.Empty;
         foreach (var node in view.Remotes)
-            if (ViewId.FromPacked(_connectivity?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0)
-                .CompareTo(view.Id) < 0)
-                behind += node;
+        {
+            var beacon = _connectivity?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0;
+            if (ViewId.FromPacked(beacon).CompareTo(view.Id) < 0) behind += node;
+        }
         if (behind.IsEmpty) return;
         effects.Send(behind, new Attach(view));
         effects.After(configuration.Timing.Join, due);
     }
 
+    /// <summary>Works out which remote nodes the next view should list and whether a new view is needed, and reports any change to membership.</summary>
     private void Check(Instant now, Connectivity connectivity, Effects effects)
     {
         Invariant.That(connectivity.Self == self && !configuration.RemoteNodes.Contains(self));
@@ -131,7 +146,11 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             wanted = wanted with { Outdated = outdated.Id };
         }
 
-        if (wanted != _reported) effects.Raise(_reported = wanted);
+        if (wanted != _reported)
+        {
+            _reported = wanted;
+            effects.Raise(wanted);
+        }
         Invariant.That(!_reported.Nodes.Overlaps(configuration.MemberNodes));
     }
 

@@ -29,6 +29,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private Connectivity? _connectivity;
     private int _level;
     private NodeSet _dismissed;
+
+    // Whether this node needs a new view, which its heartbeats then report.
     private bool _isSpent;
     private bool _isOver;
 
@@ -99,9 +101,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 Check(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
                 break;
             case DetachedTooLong due when View is { } view && due.View == view.Id:
-                View = null;
-                Report(isSpent: true, effects);
-                effects.Raise(new QuorumDecided(view, Quorate: false));
+                OnDetachedTooLong(view, effects);
                 break;
             case DiskAsked:
                 if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
@@ -113,6 +113,13 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     }
 
     public void Describe(StateText state) => state.Add("attached to", View?.ToString() ?? "none");
+
+    private void OnDetachedTooLong(View view, Effects effects)
+    {
+        View = null;
+        Report(isSpent: true, effects);
+        effects.Raise(new QuorumDecided(view, Quorate: false));
+    }
 
     /// <summary>
     /// Reports at startup that this node has no quorum, so that whatever an earlier incarnation left running is

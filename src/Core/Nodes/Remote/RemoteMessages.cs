@@ -24,5 +24,5 @@ public sealed record AttachDue(ViewId View) : Alarm;
 [Wire(29, 32), Since(2)]
 public sealed partial record AttachedRecord([Max(int.MaxValue)] int Level) : Record, ILevelRecord;
 
-/// <summary>A remote node has waited long enough for the view after that one.</summary>
+/// <summary>A remote node has waited too long for a view to follow the given one, and gives up quorum.</summary>
 public sealed record DetachedTooLong(ViewId View) : Alarm;

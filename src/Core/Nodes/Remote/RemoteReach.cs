@@ -32,8 +32,14 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     {
         Invariant.That(headed is null || headed.Coordinator == connectivity.Self);
         var better = headed is null ? NodeSet.Empty : FindBetter(connectivity, headed);
-        if (better.IsEmpty) _lacksSince = null;
-        if (better.IsEmpty || headed is null || (_lacksSince is null && now < _mayYieldAt)) return NodeSet.Empty;
+        if (better.IsEmpty || headed is null)
+        {
+            _lacksSince = null;
+            return NodeSet.Empty;
+        }
+
+        var isTooSoon = _lacksSince is null && now < _mayYieldAt;
+        if (isTooSoon) return NodeSet.Empty;
         if (_lacksSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
         _lacksSince ??= now;
         if (now - _lacksSince.Value < configuration.Timing.Token) return NodeSet.Empty;

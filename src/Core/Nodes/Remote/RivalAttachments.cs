@@ -21,10 +21,12 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
         var taken = NodeSet.Empty;
         foreach (var node in _authority.IsContested ? remotes : NodeSet.Empty)
         {
-            // A node that is in this view and reports an older one is about to accept this view.
             var heartbeat = connectivity.Said[node.Index];
-            if ((heartbeat.Beacon & ViewId.Spent) == 0 && IsWithRival(heartbeat, view)
-                && (!view.Remotes.Contains(node) || HasOvertaken(heartbeat, view))) taken += node;
+            var worksForRival = (heartbeat.Beacon & ViewId.Spent) == 0 && IsWithRival(heartbeat, view);
+
+            // A node that is in this view and reports an older one is about to accept this view.
+            var isAboutToAccept = view.Remotes.Contains(node) && !HasOvertaken(heartbeat, view);
+            if (worksForRival && !isAboutToAccept) taken += node;
         }
 
         return taken;

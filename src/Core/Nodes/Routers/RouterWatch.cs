@@ -18,6 +18,9 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         "router-unreachable", "does not reach the router {router}{why}",
         "check the network between that node and the router");
 
+    // Keeps the number of pings in a token within the range of an int, however long the token is.
+    private const int MaxPingsInToken = 1 << 20;
+
     // Routers rate-limit their replies, so a short token must not speed up the pings.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -58,13 +61,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
                 Ping(input.Now, effects);
                 break;
             case PingReply reply:
-                foreach (var router in _routers)
-                {
-                    var before = router.Condition;
-                    router.OnReply(input.Now, reply);
-                    if (router.Condition != before) Report(router.EvidenceAt(input.Now), effects);
-                }
-
+                OnPingReply(input.Now, reply, effects);
                 break;
             case WatchRouters watch:
                 _watchers.Add(watch.Call);
@@ -85,6 +82,16 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
 
     private RoutersTold All(Instant now) => new([.. _routers.Select(router => router.EvidenceAt(now))]);
 
+    private void OnPingReply(Instant now, PingReply reply, Effects effects)
+    {
+        foreach (var router in _routers)
+        {
+            var before = router.Condition;
+            router.OnReply(now, reply);
+            if (router.Condition != before) Report(router.EvidenceAt(now), effects);
+        }
+    }
+
     private void ApplyConfiguration(Instant now, ClusterConfiguration cluster, Effects effects)
     {
         var addresses = cluster.Properties.Routers;
@@ -92,7 +99,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
         _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
         // Outlast a long token, so that an outage that it tolerates moves no resources through the routers either.
-        var inToken = timing.DetectsFast ? 0 : (int)Math.Min((timing.Token.Ticks - 1) / Interval.Ticks + 2, 1 << 20);
+        var inToken = timing.DetectsFast ? 0 : (int)Math.Min((timing.Token.Ticks - 1) / Interval.Ticks + 2, MaxPingsInToken);
         foreach (var router in _routers) router.MissedToDie = Math.Max(Router.LeastMissedToDie, inToken);
         if (!_isArmed && _routers.Length > 0) Ping(now, effects);
     }
@@ -103,7 +110,8 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         foreach (var router in _routers)
         {
             var before = router.Condition;
-            router.OnAsked(now, ++_lastCall);
+            _lastCall++;
+            router.OnAsked(now, _lastCall);
             if (router.Condition != before) Report(router.EvidenceAt(now), effects);
             effects.Ask(new PingCall(_lastCall, router.Address, Interval));
         }

@@ -37,8 +37,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Commands = [typeof(CallEnded)],
     };
 
-    // The names of the clients.
+    // The client name of each watcher. A watcher on another member has the default call, and stands for all clients there.
     private readonly SortedDictionary<Watcher, string> _watchers = [];
+
+    // The watchers that have not finished the current step.
     private readonly SortedSet<Watcher> _awaited = [];
 
     // The last message of each kind from each peer that has installed a view before this node.
@@ -66,17 +68,13 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         switch (input.Event)
         {
             case WatchLeave watch:
-                Add((node.Self, watch.Call), watch.Program, effects);
-                if (watch.OfAllMembers) (_others ??= new PeerLeaves(node, _view)).Add(watch, effects);
+                OnWatch(watch, effects);
                 break;
             case LeaveProposed proposed:
                 OnProposed(proposed, effects);
                 break;
             case FinishLeaveStep finish:
-                var call = finish.Call with { Number = finish.Watch };
-                if (finish.Node == "") Finish((node.Self, call), finish.Number, finish.Veto, effects);
-                else _others?.OnFinished(call, finish, effects);
-                effects.Answer(finish.Call, _current, isLast: true);
+                OnStepFinished(finish, effects);
                 break;
             case CallEnded ended:
                 _others?.Remove(ended.Call, effects);
@@ -89,17 +87,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 Receive(input.From, progress.View, progress, effects);
                 break;
             case LeaveStepOverdue overdue when overdue.Number == _current.Number && _timeout is not null:
-                foreach (var late in _awaited.Take(MaxWarnings))
-                    effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for {NameOf(late)}")));
-                _awaited.Clear();
-                AdvanceIfFinished(effects);
+                OnStepOverdue(effects);
                 break;
             case QuorumDecided decided:
-                if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
-
-                // Without quorum a node may be powered off soon, unless it has left by then.
-                _lacksQuorum = decided.IsLost;
-                if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide(veto: "", effects);
+                OnQuorumDecided(decided, effects);
                 break;
             case Departing:
                 Send(LeaveStep.Completed, effects);
@@ -110,6 +101,39 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", Watchers);
+
+    private void OnWatch(WatchLeave watch, Effects effects)
+    {
+        Add((node.Self, watch.Call), watch.Program, effects);
+        if (!watch.OfAllMembers) return;
+        _others ??= new PeerLeaves(node, _view);
+        _others.Add(watch, effects);
+    }
+
+    private void OnStepFinished(FinishLeaveStep finish, Effects effects)
+    {
+        var call = finish.Call with { Number = finish.Watch };
+        if (finish.Node == "") Finish((node.Self, call), finish.Number, finish.Veto, effects);
+        else _others?.OnFinished(call, finish, effects);
+        effects.Answer(finish.Call, _current, isLast: true);
+    }
+
+    private void OnStepOverdue(Effects effects)
+    {
+        foreach (var late in _awaited.Take(MaxWarnings))
+            effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for {NameOf(late)}")));
+        _awaited.Clear();
+        AdvanceIfFinished(effects);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
+
+        // Without quorum a node may be powered off soon, unless it has left by then.
+        _lacksQuorum = decided.IsLost;
+        if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide(veto: "", effects);
+    }
 
     private void OnProposed(LeaveProposed proposed, Effects effects)
     {
@@ -145,7 +169,11 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void Receive(NodeId from, ViewId view, Message message, Effects effects)
     {
         Invariant.That(from != node.Self);
-        if (view.CompareTo(_view?.Id ?? ViewId.None) > 0) (_early ??= [])[(from, message.Tag)] = (view, message);
+        if (view.CompareTo(_view?.Id ?? ViewId.None) > 0)
+        {
+            _early ??= [];
+            _early[(from, message.Tag)] = (view, message);
+        }
         if (view != _view?.Id || !_view.Contains(from)) return;
         switch (message)
         {

@@ -35,17 +35,10 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
         switch (input.Event)
         {
             case PeerJudged judged:
-                Invariant.That(judged.Peer != node.Self);
-                NodeSet.Of(judged.Peer).MakeRoomIn(ref _last);
-                _last[judged.Peer.Index] = judged.Evidence;
-                if (_watchers.Count == 0) break;
-                foreach (var watcher in _watchers)
-                    effects.Answer(watcher, new LivenessTold([judged.Evidence]), isLast: false);
+                OnPeerJudged(judged, effects);
                 break;
             case WatchLiveness watch:
-                Invariant.That(!_watchers.Contains(watch.Call));
-                _watchers.Add(watch.Call);
-                effects.Answer(watch.Call, new LivenessTold([.. Peers]), isLast: false);
+                OnWatch(watch, effects);
                 break;
             case CallEnded ended:
                 _watchers.Remove(ended.Call);
@@ -54,6 +47,23 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", _watchers.Count);
+
+    private void OnPeerJudged(PeerJudged judged, Effects effects)
+    {
+        Invariant.That(judged.Peer != node.Self);
+        NodeSet.Of(judged.Peer).MakeRoomIn(ref _last);
+        _last[judged.Peer.Index] = judged.Evidence;
+        if (_watchers.Count == 0) return;
+        foreach (var watcher in _watchers)
+            effects.Answer(watcher, new LivenessTold([judged.Evidence]), isLast: false);
+    }
+
+    private void OnWatch(WatchLiveness watch, Effects effects)
+    {
+        Invariant.That(!_watchers.Contains(watch.Call));
+        _watchers.Add(watch.Call);
+        effects.Answer(watch.Call, new LivenessTold([.. Peers]), isLast: false);
+    }
 }
 
 /// <summary>

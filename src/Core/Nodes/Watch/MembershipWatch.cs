@@ -43,17 +43,13 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
         switch (input.Event)
         {
             case WatchMembership watch:
-                Invariant.That(!_watchers.Contains(watch.Call));
-                _watchers.Add(watch.Call);
-                effects.Answer(watch.Call, _current, isLast: false);
+                OnWatch(watch, effects);
                 break;
             case CallEnded ended:
                 _watchers.Remove(ended.Call);
                 break;
             case QuorumDecided decided when !_hasLeft:
-                Invariant.That(decided.View.Contains(self) && decided.View.Id.Packed >= _current.View);
-                _decided = decided;
-                Report(effects);
+                OnQuorumDecided(decided, effects);
                 break;
             case VotesChanged changed:
                 configuration = changed.Configuration;
@@ -62,15 +58,34 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
                 Report(effects);
                 break;
             case Departing:
-                // A client must not act for a cluster that its node has left.
-                _hasLeft = true;
-                _decided = null;
-                Report(effects);
+                OnDeparting(effects);
                 break;
         }
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", Watchers);
+
+    private void OnWatch(WatchMembership watch, Effects effects)
+    {
+        Invariant.That(!_watchers.Contains(watch.Call));
+        _watchers.Add(watch.Call);
+        effects.Answer(watch.Call, _current, isLast: false);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        Invariant.That(decided.View.Contains(self) && decided.View.Id.Packed >= _current.View);
+        _decided = decided;
+        Report(effects);
+    }
+
+    private void OnDeparting(Effects effects)
+    {
+        // A client must not act for a cluster that its node has left.
+        _hasLeft = true;
+        _decided = null;
+        Report(effects);
+    }
 
     private void Report(Effects effects)
     {

@@ -81,8 +81,11 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     {
         view = next;
         foreach (var peer in gone)
-            if (_open.Remove(peer, out var step) && step.Notification is var last)
-                Send(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
+        {
+            if (!_open.Remove(peer, out var step)) continue;
+            var last = step.Notification;
+            Send(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
+        }
         Invariant.That(_open.Keys.All(next.Contains));
         Report(Peers, effects);
     }
@@ -100,7 +103,8 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     private LeaveStepTold Send(LeaveStep step, string peer, Effects effects)
     {
         Invariant.That(peer != "" && step != LeaveStep.Staying);
-        var response = new LeaveStepTold(step, ++_lastNumber, peer);
+        _lastNumber++;
+        var response = new LeaveStepTold(step, _lastNumber, peer);
         foreach (var call in _clients.Keys) effects.Answer(call, response, isLast: false);
         return response;
     }
@@ -122,6 +126,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         }
     }
 
+    /// <summary>A peer's current leave step, with the local clients that have yet to finish it.</summary>
     private sealed record OpenStep(LeaveStepTold Notification, ulong NumberAtPeer, SortedSet<ClientCall> Awaited)
     {
         public (string Program, string Why)? Veto { get; set; }

@@ -9,6 +9,8 @@ namespace Ocf.Nodes;
 internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
 {
     private readonly ClusterConfiguration _cluster = stack.Context.Configuration;
+
+    // Null if a plug-in replaces the quorum component.
     private readonly NodeQuorum? _builtIn = stack.Components.OfType<NodeQuorum>().FirstOrDefault();
     private readonly NodeSet _members = decided?.View.Nodes ?? NodeSet.Empty;
 

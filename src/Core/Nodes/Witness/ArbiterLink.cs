@@ -68,6 +68,7 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
         if (reply is not ArbiterReply answered || !_calls.Contains(reply.Id)) return null;
         _calls.RemoveAll(call => call <= reply.Id);
         _fault = answered.Fault;
-        return _verdict = answered.Answer as VoteVerdict;
+        _verdict = answered.Answer as VoteVerdict;
+        return _verdict;
     }
 }

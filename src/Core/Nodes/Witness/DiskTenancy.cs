@@ -7,6 +7,8 @@ internal enum Tenant
 {
     /// <summary>Another process wrote this node's sector, and has not yet been silent for long enough.</summary>
     Unsure,
+
+    /// <summary>This node's sector is unused or was written by this process, so the node may write it.</summary>
     Own,
 
     /// <summary>Another process still writes the node's sector, so this one is a clone.</summary>
@@ -25,6 +27,8 @@ internal enum Tenant
 internal sealed class DiskTenancy(NodeId self)
 {
     private QuorumSector?[]? _last;
+
+    // When this node's sector last changed, when any sector did, and when a foreign tenant was last active.
     private Instant _ownChangedAt;
     private Instant _anyChangedAt;
     private Instant _foreignUsedAt;

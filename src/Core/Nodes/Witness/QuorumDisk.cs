@@ -11,6 +11,8 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
     private readonly WireWriter _writer = new();
     private DiskTenancy _tenancy = new(self);
     private ulong _identity;
+
+    // The call in progress; zero if there is none.
     private long _call;
     private bool _isWriting;
     private Instant _askedAt;
@@ -67,7 +69,9 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
     public void AskIfDue(Instant now, ulong beat, VotePoll poll, Effects effects)
     {
         if (!IsDue || _call != 0) return;
-        (IsDue, _call, _askedAt) = (false, nextCall(), now);
+        _call = nextCall();
+        IsDue = false;
+        _askedAt = now;
         _writer.Clear();
         Codec.Encode(new QuorumSector(beat, poll.Report, Wanted), _writer);
         Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
@@ -78,7 +82,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
             && _readAs == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsTwin;
         var erases = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
-        var identity = _isWriting || erases ? _identity : 0;
+        var identity = _isWriting || erases ? _identity : 0; // Zero makes the call read only.
         var sector = new Payload(_writer.Written.ToArray());
         var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
         effects.Ask(new QuorumDiskCall(_call, path, identity, sector, timeout) { Erases = erases });

@@ -27,6 +27,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
     // Starts above the beats of earlier incarnations, even on a disk that has lost them.
     private ulong _beat = incarnation << 24;
     private VotePoll? _poll;
+
+    // The ballot in progress, and the earliest time at which this node may start another.
     private Attempt? _attempt;
     private Instant _notBefore;
 
@@ -82,7 +84,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         VoteVerdict? verdict = null;
         foreach (var device in _devices)
         {
-            if (!device.OnReply(now, read, poll) || !device.IsReached) continue;
+            var isForDevice = device.OnReply(now, read, poll);
+            if (!isForDevice || !device.IsReached) continue;
             device.IsTwin = _devices.Exists(other => other != device && !other.IsTwin && other.Tag == device.Tag);
             if (poll.Report.IsAnonymous) continue;
             NoteReports(now, device, poll);
@@ -135,6 +138,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         RegistersOn(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
             ?? GrantLedger.Empty;
 
+    /// <summary>Takes the next step of the claim after a read. Returns the verdict, or null while there is none yet.</summary>
     private VoteVerdict? Advance(Instant now, VotePoll poll)
     {
         var report = poll.Report;
@@ -156,6 +160,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
             _notBefore = now + new TimeSpan(roundTrip * (3 + self.Index % 8));
         }
 
+        // Phase two: the vote is granted once a majority of the devices has stored the proposal.
         if (_attempt is { Proposal: not null } proposed)
         {
             proposed.WriteTo(devices, identity);
@@ -176,6 +181,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
 
         if (now < _notBefore || !AreMajority(devices.Where(device => !device.IsWatched), identity))
             return verdict with { Outcome = VoteOutcome.Deferred };
+
+        // Phase one: once a majority of the devices has stored the ballot, propose the ledger with this claim.
         _attempt ??= new Attempt(BallotAbove(Math.Max(highest, devices.Max(each => each.Wanted.Promised))));
         var isPromised = AreMajority(devices.Where(device => device.Stored.Promised == _attempt.Ballot), identity);
         if (isPromised) _attempt = _attempt with { Proposal = ledger.With(report) };
@@ -183,6 +190,7 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         return null;
     }
 
+    /// <summary>Returns a higher ballot. Its low part is this node's index, so no two nodes use the same ballot.</summary>
     private ulong BallotAbove(ulong ballot) => (ballot / NodeSet.Capacity + 1) * NodeSet.Capacity + self.Index;
 
     /// <summary>One Disk Paxos ballot of this node.</summary>

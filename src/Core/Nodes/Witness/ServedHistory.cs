@@ -45,7 +45,11 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
             ? new VoteVerdict(report.View, next.Identity, VoteOutcome.OlderGeneration)
             : _contest.Judge(now, node, next.Ledger, next.Identity, poll.Terms);
         if (verdict.Outcome == VoteOutcome.Granted) next = next with { Ledger = next.Ledger.With(report) };
-        if (next != Record) effects.Write(Record = next);
+        if (next != Record)
+        {
+            Record = next;
+            effects.Write(next);
+        }
         return verdict with { Rival = rival };
     }
 
@@ -65,7 +69,8 @@ internal sealed class ServedHistory(Instant since, ArbiterVotesRecord stored)
             : Record.Owner == other.Cluster && parent is not null;
         if (!isKin || IsSuperseded) return;
         var founders = generation == parent ? other.Members : NodeSet.Empty;
-        effects.Write(Record = Record with { Standing = VoteStanding.Superseded, Founders = founders });
+        Record = Record with { Standing = VoteStanding.Superseded, Founders = founders };
+        effects.Write(Record);
     }
 
     /// <summary>

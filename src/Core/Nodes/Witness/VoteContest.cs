@@ -10,6 +10,11 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class VoteContest
 {
+    // What one connected member adds to the score of its side.
+    private const int FailedScore = 0;
+    private const int NeutralScore = 1;
+    private const int PassedScore = 2;
+
     private Reporter[] _reporters = [];
     private NodeSet _connected;
 
@@ -32,7 +37,7 @@ internal sealed class VoteContest
 
     public void OnDisconnected(NodeId node) => _connected -= node;
 
-    /// <summary>Judges the last report of that node.</summary>
+    /// <summary>Decides on the claim in the given node's last report.</summary>
     public VoteVerdict Judge(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
     {
         Invariant.That(_connected.Contains(node), _connected, node);
@@ -43,7 +48,7 @@ internal sealed class VoteContest
         var live = Where(LiveAt(now), each => each.Report.Generation == report.Generation);
         var isObsolete = !Where(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
         var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
-        var own = SideOf(report.Members, Where(live, each => each.Report.View == report.View), pending: 0);
+        var own = SideOf(report.Members, Where(live, each => each.Report.View == report.View), pending: FailedScore);
         var isBest = now >= trustedAt && RivalsOf(report, live, ledger, identity).All(rival => own.Beats(rival, terms));
         return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
@@ -58,13 +63,13 @@ internal sealed class VoteContest
             if (report.State == PartitionState.Changing || report.Members.Overlaps(own.Members))
             {
                 // Its next view may contain all the others, and runs the heuristics again.
-                var each = report.Heuristics == HeuristicsResult.Off ? 1 : 2;
+                var each = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
                 yield return new Side(
                     (others | report.Members) - own.Members, others.Count, each * others.Count, WeightOf(others));
             }
             else if (ledger.Check(report, identity).Outcome == VoteOutcome.Granted)
             {
-                yield return SideOf(report.Members, others, pending: 2);
+                yield return SideOf(report.Members, others, pending: PassedScore);
             }
         }
     }
@@ -80,10 +85,10 @@ internal sealed class VoteContest
         foreach (var node in members & connected)
             score += _reporters[node.Index].Report.Heuristics switch
             {
-                HeuristicsResult.Passed => 2,
-                HeuristicsResult.Failed => 0,
+                HeuristicsResult.Passed => PassedScore,
+                HeuristicsResult.Failed => FailedScore,
                 HeuristicsResult.Pending => pending,
-                _ => 1,
+                _ => NeutralScore,
             };
         return new Side(members, (members & connected).Count, score, WeightOf(members & connected));
     }

@@ -111,7 +111,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
             name, newIdentity(), new GrantLedger(report.Generation, Grants: []), report.Cluster,
             report.Provenance is { IsOriginal: true }, VoteStanding.New);
         effects.Write(record);
-        (_clusters[name] = all).Add(new ServedHistory(now, record));
+        _clusters[name] = all;
+        all.Add(new ServedHistory(now, record));
         return all[^1];
     }
 }

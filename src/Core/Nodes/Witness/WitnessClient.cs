@@ -160,23 +160,16 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 _wanted = wanted;
                 break;
             case VoteWanted wanted:
-                _wanted = wanted;
-                _missedAt = input.Now + Timeout;
-                _wantedSince ??= input.Now;
-                Aim();
-                PollAfter(TimeSpan.Zero, effects);
+                OnVoteRequested(input.Now, wanted, effects);
                 break;
             case ConnectivityChanged changed:
-                var wasChanging = IsChanging;
-                _reachable = changed.Reachable;
-                if (IsChanging != wasChanging) Poll(input.Now, effects);
+                OnConnectivityChanged(input.Now, changed, effects);
                 break;
             case ImpairmentChanged changed:
                 _isImpaired = changed.Impairment != Impairment.None;
                 break;
             case PortClosed closed when Timing.DetectsFast:
-                foreach (var disks in Links.All.OfType<QuorumDisks>())
-                    disks.OnDaemonEnded(closed.Node, input.Now + Interval);
+                OnPortClosed(input.Now, closed);
                 break;
             case WitnessPollDue:
                 OnPollDue(input.Now, effects);
@@ -226,12 +219,34 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Configure(now, effects);
     }
 
+    private void OnVoteRequested(Instant now, VoteWanted request, Effects effects)
+    {
+        _wanted = request;
+        _missedAt = now + Timeout;
+        _wantedSince ??= now;
+        Aim();
+        PollAfter(TimeSpan.Zero, effects);
+    }
+
+    private void OnConnectivityChanged(Instant now, ConnectivityChanged changed, Effects effects)
+    {
+        var wasChanging = IsChanging;
+        _reachable = changed.Reachable;
+        if (IsChanging != wasChanging) Poll(now, effects);
+    }
+
+    private void OnPortClosed(Instant now, PortClosed closed)
+    {
+        foreach (var disks in Links.All.OfType<QuorumDisks>()) disks.OnDaemonEnded(closed.Node, now + Interval);
+    }
+
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         _isQuorate = decided.Quorate && decided.View.Id == ViewId;
         if (_isQuorate) _wantedSince = null;
-        if (!decided.Quorate || _isNameless == decided.View.Level < FeatureLevel.Provenance) return;
-        _isNameless = !_isNameless;
+        var isLevelWithoutIdentities = decided.View.Level < FeatureLevel.Provenance;
+        if (!decided.Quorate || _isNameless == isLevelWithoutIdentities) return;
+        _isNameless = isLevelWithoutIdentities;
         PollAfter(TimeSpan.Zero, effects);
     }
 
@@ -239,7 +254,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         var next = node.Configuration.Quorum.Witness;
         if (next == _options) return;
-        if (Links.Configure(next)) Report(new WitnessSeen(0), effects);
+        var isOtherWitness = Links.Configure(next);
+        if (isOtherWitness) Report(new WitnessSeen(0), effects);
         _options = next;
         _verdict = null;
         Aim();
@@ -288,15 +304,25 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void Report(WitnessSeen seen, Effects effects)
     {
-        if (seen != _seen) effects.Raise(_seen = seen);
+        if (seen == _seen) return;
+        _seen = seen;
+        effects.Raise(seen);
     }
 
     private void ReportWarning(Effects effects)
     {
         var warning = string.Join("; ", this.Texts());
-        if (warning != _warning) effects.Raise(new WitnessWarningChanged(_warning = warning));
-        if (_verdict is not null && _expectsRefusal != VoteOutlookChanged.Refuses(_verdict, _isQuorate && !IsChanging))
-            effects.Raise(new VoteOutlookChanged(_expectsRefusal = !_expectsRefusal));
+        if (warning != _warning)
+        {
+            _warning = warning;
+            effects.Raise(new WitnessWarningChanged(warning));
+        }
+
+        if (_verdict is null) return;
+        var expectsRefusal = VoteOutlookChanged.Refuses(_verdict, _isQuorate && !IsChanging);
+        if (expectsRefusal == _expectsRefusal) return;
+        _expectsRefusal = expectsRefusal;
+        effects.Raise(new VoteOutlookChanged(expectsRefusal));
     }
 
     private void OnVote(VoteRelayed vote, Effects effects)
@@ -326,14 +352,19 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// <returns>The claim, or null if the view needs no further vote.</returns>
     private VoteClaim? Aim()
     {
-        var claim = _wanted?.View == ViewId
-            && _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each)) is not 0 and var identity
-            && (_wanted.IsForRecord ? Link?.Serves(identity) == true : !_isQuorate)
-                ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers)
-                : null;
+        var claim = FindNextClaim();
         var enrolled = claim is null ? null : _wanted?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
         Links.Aim(claim?.Identity ?? 0, enrolled?.Address ?? "");
         return claim;
+    }
+
+    private VoteClaim? FindNextClaim()
+    {
+        if (_wanted?.View != ViewId) return null;
+        var identity = _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each));
+        if (identity == 0) return null;
+        var shouldClaim = _wanted.IsForRecord ? Link?.Serves(identity) == true : !_isQuorate;
+        return shouldClaim ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers) : null;
     }
 
     private void Poll(Instant now, Effects effects)

@@ -17,7 +17,7 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// <summary>The address of the configured witness.</summary>
     public string Address { get; private set; } = "";
 
-    /// <summary>Where claims go.</summary>
+    /// <summary>The link to which claims are sent.</summary>
     public IWitnessLink? Voter => _previous?.Link ?? Configured;
 
     /// <summary>The claim is for a witness that the file no longer names.</summary>

@@ -33,9 +33,13 @@ internal sealed partial record PartitionReport(
     /// Whether this report belongs to the given history. A missing identity matches only a cluster that got its
     /// identity after its founding.
     /// </summary>
-    public bool IsOf(ulong generation, ulong cluster, bool isOriginal) => generation == Generation
-        && (cluster == Cluster
-            || (cluster == 0 ? Provenance is not { IsOriginal: true } : Cluster == 0 && !isOriginal));
+    public bool IsOf(ulong generation, ulong cluster, bool isOriginal)
+    {
+        if (generation != Generation) return false;
+        if (cluster == Cluster) return true;
+        if (cluster == 0) return Provenance is not { IsOriginal: true };
+        return Cluster == 0 && !isOriginal;
+    }
 }
 
 /// <summary>Distinguishes the reporting node from nodes of other clusters that have the same name and key.</summary>
@@ -109,7 +113,7 @@ internal enum VoteOutcome
 
 /// <summary>From a node to its arbiter.</summary>
 /// <param name="AgeMs">How long the sender's process has run.</param>
-/// <param name="Rival">Repeats <see cref="VoteVerdict.Rival"/>, which proves that both have run at once.</param>
+/// <param name="Rival">Repeats <see cref="VoteVerdict.Rival"/>, which proves that the sender and that rival process have run at the same time.</param>
 /// <param name="WasSuperseded">The last verdict was <see cref="VoteOutcome.OlderGeneration"/>.</param>
 [Wire(41, 0), Since(3)]
 internal sealed partial record VotePoll(
@@ -193,6 +197,7 @@ internal sealed partial record VoteRegister(
     public static VoteRegister Empty { get; } = new(
         Promised: 0, Accepted: 0, Identity: 0, GrantLedger.Empty, ViewId.None);
 
+    /// <summary>Returns the register after it has accepted a ledger in the promised ballot. If that overwrites the ledger of another set of devices, the floor rises to the overwritten ledger's newest grant.</summary>
     public VoteRegister Accept(ulong identity, GrantLedger ledger) => new(
         Promised, Promised, identity, ledger,
         identity != Identity && Ledger.Newest.View.Packed > Floor.Packed ? Ledger.Newest.View : Floor);

@@ -32,13 +32,12 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     {
         foreach (var node in state.Nodes)
         foreach (var record in node.Record?.Resources ?? [])
-            if (record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit)
-                graph.Add(
-                    "lrm_delete",
-                    instance: null,
-                    node,
-                    isRequired: true,
-                    "the shutdown lock has expired").RecordId = record.Id;
+        {
+            var hasExpired = record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit;
+            if (!hasExpired) continue;
+            var delete = graph.Add("lrm_delete", instance: null, node, isRequired: true, "the shutdown lock has expired");
+            delete.RecordId = record.Id;
+        }
     }
 
     /// <summary>
@@ -78,8 +77,9 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
             isOver |= (instance.Records[node.Index]?.Operations ?? []).Any(each => each.IntervalMs > 0
                 && Operations.Find(instance, each.Task, each.IntervalMs) is not null
                 && _changes.HasChanged(instance, node, each));
-        if (isOutdated || (failures.Count > 0 && isOver))
-            graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired").RecordId =
-                instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
+        var mustClear = isOutdated || (failures.Count > 0 && isOver);
+        if (!mustClear) return;
+        var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
+        clear.RecordId = instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
     }
 }

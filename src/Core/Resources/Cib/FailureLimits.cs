@@ -13,7 +13,9 @@ internal sealed class FailureLimits(ClusterState state)
     private void LeaveAfterFailures(Instance instance, Node node)
     {
         var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
-        if (threshold <= 0 || (!instance.Top.IsManaged && !instance.IsManaged && !instance.IsBlocked)) return;
+        if (threshold <= 0) return;
+        var isUnmanaged = !instance.Top.IsManaged && !instance.IsManaged;
+        if (isUnmanaged && !instance.IsBlocked) return;
         if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;

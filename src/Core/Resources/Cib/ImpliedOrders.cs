@@ -69,6 +69,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(fences.Where(fence => fence.Node is { } lost && !one.IsKnownOn[lost.Index]), Of(one, "start"));
     }
 
+    /// <summary>For two resources that must not share a node: on each node, orders the end of one's role before the start of the other's.</summary>
     private void KeepApart(Instance leaving, Role left, Instance coming, Role taken)
     {
         if ((left, taken) != (Role.Unknown, Role.Unknown) && !state.Has(Quirk.RivalRolesWait)) return;
@@ -94,6 +95,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(here[state.Options.FencingAction], Of(connection, "stop", "clear_failcount"));
     }
 
+    /// <summary>Orders the fencing or shutdown of the coordinator after that of the other nodes. If serial, the others are also ordered among themselves, by name.</summary>
     private void EndCoordinatorLast(string task, bool isSerial) => Chain(_steps[(null, task)]
         .Where(each => !each.IsPseudo).OrderBy(each => each.Node?.Name, StringComparer.Ordinal)
         .GroupBy(each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null))
@@ -105,6 +107,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     private ClusterAction[] Of(Instance? resource, params string[] tasks) =>
         [.. (resource?.Primitives ?? []).SelectMany(each => tasks.SelectMany(task => _steps[(each, task)]))];
 
+    /// <summary>Orders each non-empty set of actions before the next one.</summary>
     private static void Chain(IEnumerable<ClusterAction[]> turns)
     {
         var taken = turns.Where(turn => turn.Length > 0).ToList();
@@ -114,6 +117,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     private static void OrderOnNodes(ClusterAction[] firsts, ClusterAction[] thens) =>
         Array.ForEach(thens, then => Order(firsts.Where(first => first.Node == then.Node), [then]));
 
+    /// <summary>Orders each earlier action before each later one, except where that would create a cycle.</summary>
     private static void Order(IEnumerable<ClusterAction> earlier, ClusterAction[] thens)
     {
         if (thens is [] || earlier.ToArray() is not [_, ..] firsts) return;

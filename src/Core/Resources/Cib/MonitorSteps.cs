@@ -8,6 +8,9 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
+    /// <summary>The OCF exit code of a resource that runs in the promoted role.</summary>
+    private const int RunningPromoted = 8;
+
     private readonly ParameterChanges _changes = new(state);
 
     public void Add(ResourceSteps steps)
@@ -28,14 +31,18 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         {
             var operation = operations[index];
             if (isLeftAlone || isPointless || !Operations.IsRecurring(instance, operation)) continue;
-            if (operation.Role == Role.Stopped) WatchElsewhere(steps, operation, node ?? instance.Target);
-            else if (node is not null && Fits(operation.Role, role)
-                && (isFresh || IsReconnected(node) || !IsUpToDate(instance, node, operation.IntervalMs)))
+            if (operation.Role == Role.Stopped)
             {
-                var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
-                if (isFresh && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
-                if (steps.Promote is { IsPlanned: true } promote) ClusterAction.Connect(promote, monitor, Link.Order);
+                WatchElsewhere(steps, operation, node ?? instance.Target);
+                continue;
             }
+
+            if (node is null || !Fits(operation.Role, role)) continue;
+            var mustStart = isFresh || IsReconnected(node) || !IsUpToDate(instance, node, operation.IntervalMs);
+            if (!mustStart) continue;
+            var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
+            if (isFresh && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
+            if (steps.Promote is { IsPlanned: true } promote) ClusterAction.Connect(promote, monitor, Link.Order);
         }
 
         if (instance.NextRole <= Role.Stopped || instance.IsOrphan) return;
@@ -88,10 +95,13 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         var since = LastChange(instance, node, inAnyRole: false);
         var all = instance.Records[node.Index]?.Operations ?? [];
         for (var index = 0; index < all.Count; index++)
-            if (all[index] is var operation && operation.IntervalMs == interval && IsRunning(operation, since)
-                && !(Replay.Failed(operation) && new FailCount(state, instance, node).HasExpired)
-                && (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)))
-                return true;
+        {
+            var operation = all[index];
+            if (operation.IntervalMs != interval || !IsRunning(operation, since)) continue;
+            var hasExpiredFailure = Replay.Failed(operation) && new FailCount(state, instance, node).HasExpired;
+            if (hasExpiredFailure) continue;
+            if (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)) return true;
+        }
         return false;
     }
 
@@ -113,7 +123,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// <summary>Whether a record is of a recurring monitor that its node is still running.</summary>
     private static bool IsRunning(OperationRecord operation, int since) =>
         operation is { IntervalMs: > 0, Task: "monitor", Status: not OperationStatus.Cancelled }
-        && (operation.Status == OperationStatus.Done || operation is { ExitCode: 8, Expected: 8 })
+        && (operation.Status == OperationStatus.Done
+            || operation is { ExitCode: RunningPromoted, Expected: RunningPromoted })
         && (operation.Call > since || operation.Call < 0);
 
     /// <summary>
@@ -156,7 +167,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         if (instance.EnclosingClone is { Clone.IsUnique: false }) return;
         foreach (var node in state.Nodes)
         {
-            if (!node.IsAvailable && (!node.IsOnline || node.IsUnclean || node.IsPending)) continue;
+            var isReachable = node is { IsOnline: true, IsUnclean: false, IsPending: false };
+            if (!node.IsAvailable && !isReachable) continue;
             var isRecorded = IsRecorded(instance, node, operation.IntervalMs)
                 && steps.StopOn(node) is not { IsPlanned: true };
             if (node == active && isRecorded)

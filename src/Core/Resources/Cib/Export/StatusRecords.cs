@@ -9,9 +9,16 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class StatusRecords
 {
+    // OCF exit codes.
+    private const int Success = 0;
+    private const int GenericError = 1;
+    private const int NotRunning = 7;
+    private const int RunningPromoted = 8;
+
+    // The call numbers only put the operations of a history in order.
     private static readonly OperationRecord Start = Done("start", call: 2);
     private static readonly OperationRecord Promote = Done("promote", call: 3);
-    private static readonly OperationRecord Failure = Done("monitor", call: 4, code: 1) with { IntervalMs = 10_000 };
+    private static readonly OperationRecord Failure = Done("monitor", call: 4, GenericError) with { IntervalMs = 10_000 };
 
     public static NodeRecord Of(PlanningInput input, ResourceTable table, NodeId node, bool isLost)
     {
@@ -54,14 +61,14 @@ internal static class StatusRecords
         return copy.State switch
         {
             CopyState.Unknown => [],
-            CopyState.Stopped => [Done("monitor", call: 1, code: 7) with { Expected = 7 }],
+            CopyState.Stopped => [Done("monitor", call: 1, NotRunning) with { Expected = NotRunning }],
             CopyState.Started => [Start, .. Arrivals()],
             CopyState.Promoted => [Start, .. Arrivals(), Promote],
             CopyState.Broken => [Start, Failure],
             CopyState.BrokenPrimary => [Start, Promote, Failure],
             CopyState.BrokenRole => [Start, Promote, Failure with { OnFail = "demote" }],
             CopyState.Blocked => [Start, Failure with { OnFail = "block" }],
-            CopyState.StopFailed => [Start, Done("stop", call: 3, code: 1)],
+            CopyState.StopFailed => [Start, Done("stop", call: 3, GenericError)],
             _ => [Start, Done("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
         };
 
@@ -72,16 +79,17 @@ internal static class StatusRecords
             select Done("migrate_from", call: 3) with { MigrateSource = cluster.NameOf(other) };
     }
 
+    /// <summary>Gives a final failed monitor the configured interval, or appends a successful monitor to the history of a running resource.</summary>
     private static OperationRecord[] WithMonitor(OperationRecord[] history, Resource resource, ResourceState state)
     {
         var last = history[^1];
         var isPromoted = state == ResourceState.Promoted;
         var interval = ClusterDescription.IntervalOf(resource, isPromoted);
-        var code = isPromoted ? 8 : 0;
+        var code = isPromoted ? RunningPromoted : Success;
         var monitor = last with { Task = "monitor", IntervalMs = interval };
-        return last.IntervalMs > 0 ? [.. history[..^1], monitor]
-            : state.IsRunning() ? [.. history, monitor with { ExitCode = code, Expected = code, Call = last.Call + 1 }]
-            : history;
+        if (last.IntervalMs > 0) return [.. history[..^1], monitor];
+        if (!state.IsRunning()) return history;
+        return [.. history, monitor with { ExitCode = code, Expected = code, Call = last.Call + 1 }];
     }
 
     private static OperationRecord Done(string task, int call, int code = 0) =>

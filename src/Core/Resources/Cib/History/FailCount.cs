@@ -52,7 +52,8 @@ internal sealed class FailCount
         var start = prefix + (_isAnonymous ? _instance.Definition.Id : _instance.Id);
         var all = node.Failures;
         var low = 0;
-        for (var high = all.Count; low < high;)
+        var high = all.Count;
+        while (low < high)
         {
             var middle = (low + high) / 2;
             if (string.CompareOrdinal(all[middle].Key, start) < 0) low = middle + 1;

@@ -11,6 +11,10 @@ namespace Ocf.Resources.Scheduling;
 /// </remarks>
 internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 {
+    // OCF exit codes.
+    private const int GenericError = 1;
+    private const int NotRunning = 7;
+
     private readonly List<(Instance Instance, Node Source, OperationRecord Departure)> _departures = [];
 
     public void Read()
@@ -24,6 +28,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         foreach (var node in state.Nodes)
             if (!order.Contains(node))
                 order.Add(node);
+
+        // Read the members in two passes, so that instances that may be replaced get the higher numbers.
         foreach (var isReplaced in (ReadOnlySpan<bool>)[false, true])
             foreach (var node in order)
                 if (!node.IsRemote)
@@ -60,9 +66,14 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var isGone = !node.IsOnline && !node.IsRemote && !(node.IsUnclean && state.Options.FencingEnabled);
         var records = node.Record?.Resources ?? [];
         for (var index = 0; index < records.Count; index++)
-            if (isReplaced != !IsReplaced(node, records[index]) && records[index].Operations.Count > 0
-                && (isGone || !IsAbsent(node, records[index])))
-                Read(node, records[index], isGone);
+        {
+            var record = records[index];
+            var isRecordReplaced = IsReplaced(node, record);
+            var isForThisPass = isReplaced is null || isReplaced == isRecordReplaced;
+            if (!isForThisPass || record.Operations.Count == 0) continue;
+            var isHandled = !isGone && IsAbsent(node, record);
+            if (!isHandled) Read(node, record, isGone);
+        }
     }
 
     /// <summary>
@@ -71,7 +82,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// </summary>
     private bool IsReplaced(Node node, ResourceRecord record)
     {
-        if (!state.Has(Quirk.FailedInstanceKeepsNumber) && record.Operations is [.., { Task: "monitor", ExitCode: 1 }]
+        if (!state.Has(Quirk.FailedInstanceKeepsNumber)
+            && record.Operations is [.., { Task: "monitor", ExitCode: GenericError }]
             && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
         return !node.IsOnline && (!state.Options.FencingEnabled
             || (state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id)))
@@ -85,7 +97,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private bool IsAbsent(Node node, ResourceRecord record)
     {
         Invariant.That(record.Operations.Count > 0);
-        if (record.Operations is not [{ Task: "monitor", IntervalMs: 0, ExitCode: 7, Status: OperationStatus.Done }])
+        if (record.Operations is not
+            [{ Task: "monitor", IntervalMs: 0, ExitCode: NotRunning, Status: OperationStatus.Done }])
             return false;
         if (state.Find(record.Id) is not { IsPrimitive: true, Number: < 0 } known) return false;
         var definition = known.Definition;
@@ -139,7 +152,11 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     {
         var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
-        if (known is null) RemoteNodes.ConnectRemoved(state, known = tree.AddOrphan(record));
+        if (known is null)
+        {
+            known = tree.AddOrphan(record);
+            RemoteNodes.ConnectRemoved(state, known);
+        }
         var part = known.FindPart(WithoutNumber(record.Id));
         if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
         var replay = new Replay(state, known.Primitives[0], node, record);

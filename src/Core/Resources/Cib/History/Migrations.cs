@@ -43,6 +43,7 @@ internal sealed class Migrations(ClusterState state)
 
         if (arrival is not null && arrival.Status != OperationStatus.Pending)
         {
+            // The second half has failed on the target.
             instance.IsFailed |= instance.IsActive;
             Array.Reverse(instance.RunningOn); // At equal scores it is recovered on the node that has reported last.
             return;
@@ -54,6 +55,7 @@ internal sealed class Migrations(ClusterState state)
             return;
         }
 
+        // The second half has not finished, so the resource may already be active on the target.
         if (isActiveThere || instance.Records[target.Index] is null || StoppedSince(instance, target, departure))
             return;
         instance.RunningOn = [target, .. instance.RunningOn];

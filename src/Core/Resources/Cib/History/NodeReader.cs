@@ -49,10 +49,12 @@ internal sealed class NodeReader(ClusterState state)
         node.IsShuttingDown = IsLeaving(node);
         if (state.Options.FencingEnabled) ReadWithFencing(node);
         else ReadWithoutFencing(node);
-        if (state.Options.FencingEnabled && node is { IsOnline: true, IsShuttingDown: false }
-            && (node.Attributes.Flag("terminate") || node.Attributes.Score("terminate") > 0))
-            node.Fence("termination was requested");
+        var mayBeTerminated = state.Options.FencingEnabled && node is { IsOnline: true, IsShuttingDown: false };
+        if (mayBeTerminated && IsTerminationRequested(node)) node.Fence("termination was requested");
     }
+
+    private static bool IsTerminationRequested(Node node) =>
+        node.Attributes.Flag("terminate") || node.Attributes.Score("terminate") > 0;
 
     private static bool IsLeaving(Node node) => node.Attributes["shutdown"] is { Length: > 0 } since && since != "0";
 

@@ -8,6 +8,8 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ParameterChanges(ClusterState state)
 {
+    private const long DefaultTimeoutMs = 20_000;
+
     /// <summary>
     /// Returns whether a running resource needs a reload or a restart because its configured parameters have changed.
     /// </summary>
@@ -100,7 +102,7 @@ internal sealed class ParameterChanges(ClusterState state)
         var definition = Operations.Find(instance, operation.Task, operation.IntervalMs);
         var text = definition?.Timeout
             ?? Operations.Settings(state, instance, definition, operation.Task, operation.IntervalMs)["timeout"];
-        return text is null ? 20_000 : Written.Milliseconds(text);
+        return text is null ? DefaultTimeoutMs : Written.Milliseconds(text);
     }
 
     private List<KeyValuePair<string, string>> Parameters(Instance instance, Node node, OperationRecord operation)

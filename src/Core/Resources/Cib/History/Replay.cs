@@ -8,8 +8,22 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class Replay
 {
+    // Statuses of Pacemaker that the enum does not name: an error that rules out this node, and one that rules out all.
     private const OperationStatus HardError = (OperationStatus)5;
     private const OperationStatus FatalError = (OperationStatus)6;
+
+    // OCF exit codes.
+    private const int Success = 0;
+    private const int InvalidArguments = 2;
+    private const int Unimplemented = 3;
+    private const int NoPermission = 4;
+    private const int NotInstalled = 5;
+    private const int NotConfigured = 6;
+    private const int NotRunning = 7;
+    private const int RunningPromoted = 8;
+    private const int FailedPromoted = 9;
+    private const int Degraded = 190;
+    private const int DegradedPromoted = 191;
 
     private readonly ClusterState _state;
     private readonly Instance _instance;
@@ -50,7 +64,7 @@ internal sealed class Replay
 
     public bool IsStarting { get; private set; }
 
-    /// <summary>The last migration away from here, if nothing has happened since.</summary>
+    /// <summary>The last migration away from this node, unless a later operation has superseded it.</summary>
     public OperationRecord? Departure { get; private set; }
 
     public static IReadOnlyList<OperationRecord> InOrder(ResourceRecord record)
@@ -70,8 +84,8 @@ internal sealed class Replay
     /// </summary>
     public static int ExitCode(OperationRecord operation) => operation.ExitCode switch
     {
-        190 => 0,
-        191 => 8,
+        Degraded => Success,
+        DegradedPromoted => RunningPromoted,
         var code => code,
     };
 
@@ -80,7 +94,9 @@ internal sealed class Replay
         if (operation.Status is OperationStatus.Pending or OperationStatus.Cancelled) return false;
         var code = ExitCode(operation);
         var isProbe = operation is { Task: "monitor", IntervalMs: 0 };
-        return code != operation.Expected && !(isProbe && code is 0 or 7 or 8 or 2 or 5);
+        var isValidProbeResult =
+            isProbe && code is Success or NotRunning or RunningPromoted or InvalidArguments or NotInstalled;
+        return code != operation.Expected && !isValidProbeResult;
     }
 
     /// <summary>Whether a failed monitor or probe has succeeded since, so that the failure no longer counts.</summary>
@@ -114,7 +130,7 @@ internal sealed class Replay
         IsKnown = true;
         switch (operation.Task)
         {
-            case "start" when ExitCode(operation) == 7:
+            case "start" when ExitCode(operation) == NotRunning:
                 break;
             case "start" or "migrate_from":
                 Role = _instance.ActiveRole;
@@ -148,9 +164,9 @@ internal sealed class Replay
     {
         Invariant.That(operation.Task == "monitor");
         var code = ExitCode(operation);
-        if (operation.IntervalMs == 0 && code is 2 or 5) IsUnfit = true;
-        if (code is 7 or 2 or 5) Role = Role.Stopped;
-        else if (code == 8) Role = Role.Promoted;
+        if (operation.IntervalMs == 0 && code is InvalidArguments or NotInstalled) IsUnfit = true;
+        if (code is NotRunning or InvalidArguments or NotInstalled) Role = Role.Stopped;
+        else if (code == RunningPromoted) Role = Role.Promoted;
         else if (Role < _instance.ActiveRole) Role = _instance.ActiveRole;
     }
 
@@ -160,7 +176,10 @@ internal sealed class Replay
     /// </summary>
     private void Forget()
     {
-        if (Response == FailureResponse.ResetRemote ? _instance.ReconnectMs == 0 : Response <= FailureResponse.Block)
+        var endsWithRecovery = Response == FailureResponse.ResetRemote
+            ? _instance.ReconnectMs == 0
+            : Response <= FailureResponse.Block;
+        if (endsWithRecovery)
         {
             Response = FailureResponse.Ignore;
             HasFailedToPromote = false;
@@ -175,7 +194,7 @@ internal sealed class Replay
         var response = ResponseTo(operation);
         IsFailureIgnored |= response == FailureResponse.Ignore;
         var code = ExitCode(operation);
-        if (code == 7 && operation.Task == "monitor" && _instance is { IsManaged: false, IsBlocked: false }
+        if (code == NotRunning && operation.Task == "monitor" && _instance is { IsManaged: false, IsBlocked: false }
             && !_state.LacksFencing)
         {
             // Someone else has stopped the unmanaged resource, which is allowed.
@@ -188,7 +207,7 @@ internal sealed class Replay
         IsKnown = true;
         var counts = response != FailureResponse.Ignore;
         IsUnfit |= counts && IsHard(operation);
-        IsHopeless |= (counts || operation.Task != "stop") && (code == 6 || operation.Status == FatalError);
+        IsHopeless |= (counts || operation.Task != "stop") && (code == NotConfigured || operation.Status == FatalError);
         HasFailedToPromote |= counts && operation.Task == "promote";
         if (operation.Task == "migrate_to") Departure = operation;
         if (response > Response) Response = response;
@@ -198,7 +217,7 @@ internal sealed class Replay
             "promote" => Role.Promoted,
             "demote" when response == FailureResponse.Block => Role.Promoted,
             "demote" => _instance.ActiveRole,
-            _ when code is 8 or 9 => Role.Promoted,
+            _ when code is RunningPromoted or FailedPromoted => Role.Promoted,
             _ => Role < _instance.ActiveRole ? _instance.ActiveRole : Role,
         };
         if (operation.Task != "stop") return;
@@ -208,7 +227,8 @@ internal sealed class Replay
 
     /// <summary>Whether the agent's result means that another attempt on this node is useless.</summary>
     private static bool IsHard(OperationRecord operation) =>
-        operation is { ExitCode: 2 or 4 or 5 or 6 } or { ExitCode: 3, IntervalMs: 0 }
+        operation is { ExitCode: InvalidArguments or NoPermission or NotInstalled or NotConfigured }
+            or { ExitCode: Unimplemented, IntervalMs: 0 }
             or { Status: HardError or OperationStatus.NotInstalled };
 
     /// <summary>
@@ -236,7 +256,8 @@ internal sealed class Replay
         return OnFail(operation) switch
         {
             "ignore" when operation.Status != OperationStatus.NotInstalled => FailureResponse.Ignore,
-            _ when operation is { Task: "stop", ExitCode: 2 or 4 or 5 } && !canFence => FailureResponse.Block,
+            _ when operation is { Task: "stop", ExitCode: InvalidArguments or NoPermission or NotInstalled }
+                && !canFence => FailureResponse.Block,
             "demote" => FailureResponse.Demote,
             "block" => FailureResponse.Block,
             "stop" => FailureResponse.Stop,
@@ -244,11 +265,17 @@ internal sealed class Replay
             "fence" => canFence ? FailureResponse.Fence : FailureResponse.Stop,
             "restart-container" => FailureResponse.RestartContainer,
             null when _instance.Container is not null => FailureResponse.RestartContainer,
-            null when _instance is { RemoteNode: not null, IsManaged: true }
-                && operation is not ({ Task: "start" } or { Task: "monitor", IntervalMs: 0 })
-                && (canFence || operation.Task != "stop") => FailureResponse.ResetRemote,
+            null when ResetsRemoteNode(operation, canFence) => FailureResponse.ResetRemote,
             _ when operation.Task == "stop" => canFence ? FailureResponse.Fence : FailureResponse.Block,
             _ => FailureResponse.Restart,
         };
+    }
+
+    /// <summary>Whether this failure of a connection resets its remote node by default. A failed start or probe does not, and a failed stop does only with fencing.</summary>
+    private bool ResetsRemoteNode(OperationRecord operation, bool canFence)
+    {
+        if (_instance is not { RemoteNode: not null, IsManaged: true }) return false;
+        if (operation is { Task: "start" } or { Task: "monitor", IntervalMs: 0 }) return false;
+        return canFence || operation.Task != "stop";
     }
 }
