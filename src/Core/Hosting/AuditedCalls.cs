@@ -26,14 +26,18 @@ internal sealed class AuditedCalls(IClock clock)
     {
         if (request.Caller == "" || request.Audited is not { } command) return null;
         if (_open.Count == MaxOpen) _open.RemoveAt(0);
-        return _open[request.Call] = new(request.Caller, command, "requested", clock.Date, request.IsRestricted);
+        var audited = new CommandAudited(request.Caller, command, "requested", clock.Date, request.IsRestricted);
+        _open[request.Call] = audited;
+        return audited;
     }
 
     /// <summary>
     /// Returns the audit event for the final answer to an operator's command; null for any other answer.
     /// </summary>
-    public CommandAudited? OnAnswer(Answered answered) =>
-        _open.Count > 0 && answered.IsLast && _open.Remove(answered.Call, out var command)
-            ? command with { Outcome = answered.Answer.Audited, Date = clock.Date }
-            : null;
+    public CommandAudited? OnAnswer(Answered answered)
+    {
+        if (_open.Count == 0 || !answered.IsLast) return null;
+        if (!_open.Remove(answered.Call, out var command)) return null;
+        return command with { Outcome = answered.Answer.Audited, Date = clock.Date };
+    }
 }

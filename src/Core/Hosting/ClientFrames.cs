@@ -17,6 +17,7 @@ public static class ClientFrames
     /// <summary>The most bytes that a request may have; a longer one ends the connection.</summary>
     public const int MaxAsk = 64 << 10;
 
+    /// <summary>The most bytes that a frame from the node to its client may have.</summary>
     public const int MaxTold = 1 << 20;
 
     // Reused, because growing a new buffer for each frame would cost more than the encoding.
@@ -30,22 +31,27 @@ public static class ClientFrames
         return [.. header, .. content];
     }
 
+    /// <summary>Encodes a frame into a reused buffer, and writes its length into the header.</summary>
     /// <returns>The frame's body, which is valid only until this thread encodes the next frame.</returns>
     public static ReadOnlySpan<byte> EncodeForNow<T>(T frame, scoped Span<byte> header)
         where T : IWirePart<T>
     {
-        var writer = _writer ??= new WireWriter();
+        _writer ??= new WireWriter();
+        var writer = _writer;
         writer.Clear();
         frame.Encode(writer);
         BinaryPrimitives.WriteInt32BigEndian(header, writer.Length);
         return writer.Written;
     }
 
-    /// <summary>The length of the frame that begins with this header; null if it is longer than it may be.</summary>
-    public static int? LengthOf(ReadOnlySpan<byte> header, int most) =>
-        BinaryPrimitives.ReadUInt32BigEndian(header) is var length && length <= (uint)most ? (int)length : null;
+    /// <summary>Returns the length of the frame that begins with this header; null if it exceeds <paramref name="most"/>.</summary>
+    public static int? LengthOf(ReadOnlySpan<byte> header, int most)
+    {
+        var length = BinaryPrimitives.ReadUInt32BigEndian(header);
+        return length <= (uint)most ? (int)length : null;
+    }
 
-    /// <summary>False if the bytes are no such frame.</summary>
+    /// <summary>Decodes the body of a frame. Returns false if the bytes are not a valid frame of this type.</summary>
     public static bool TryDecode<T>(ReadOnlySpan<byte> bytes, IMessageReader messages, out T frame)
         where T : IWirePart<T>
     {
@@ -61,7 +67,7 @@ public static class ClientFrames
 /// and must differ from all open calls.
 /// </param>
 /// <param name="Request">Absent: the client wants no more answers to that call.</param>
-/// <param name="HasFailed">Without a request: the call ends as if its client had died.</param>
+/// <param name="HasFailed">Only for a cancellation: the call ends as if its client had died.</param>
 [Wire]
 public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Since(2)] bool HasFailed = false);
 

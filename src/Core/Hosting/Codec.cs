@@ -8,9 +8,10 @@ namespace Ocf.Hosting;
 /// </summary>
 public sealed class Codec : IMessageReader
 {
+    // Indexed by tag.
     private readonly WireForm?[] _forms;
 
-    /// <exception cref="CompositionFault">Two types have one number, or one that is not of their family.</exception>
+    /// <exception cref="CompositionFault">Two types have the same tag, or a type's tag is outside the family of its component.</exception>
     public Codec(IReadOnlyList<ComponentKind> kinds)
     {
         _forms = new WireForm?[(kinds.Max(kind => kind.Family) + 1) * WireForm.FamilySize];
@@ -19,7 +20,8 @@ public sealed class Codec : IMessageReader
         foreach (var form in kind.Messages.Concat(kind.Records))
         {
             // Kinds with the same role are alternatives, and may share message types.
-            if (form.Family != kind.Family || (_forms[form.Tag] is { } known && known != form))
+            var isTaken = _forms[form.Tag] is { } known && known != form;
+            if (form.Family != kind.Family || isTaken)
                 throw new CompositionFault(
                     $"{kind}: the number of {form.Name} is taken, or not of family {kind.Family}");
             _forms[form.Tag] = form;

@@ -88,6 +88,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
 /// <summary>The node identity and configuration from which a component is created.</summary>
 public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
 {
+    // By node index: the names of the nodes that were removed during this incarnation.
     private string?[]? _previousNames;
 
     /// <summary>The configuration that the node runs now.</summary>
@@ -96,8 +97,12 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
         get;
         internal set
         {
+            // Here field is still the previous configuration, so these are the nodes that are being removed.
             foreach (var node in field.AllNodes - value.AllNodes)
-                (_previousNames ??= new string?[NodeSet.Capacity])[node.Index] = field.NameOf(node);
+            {
+                _previousNames ??= new string?[NodeSet.Capacity];
+                _previousNames[node.Index] = field.NameOf(node);
+            }
             field = value;
         }
     } = Configuration;

@@ -13,7 +13,7 @@ internal abstract record ParsedFile(Payload Content, string Text, ClusterConfigu
     /// <summary><c>key-file</c>, and then <c>former-key-file</c> if there is one.</summary>
     public IReadOnlyList<string> KeyFiles { get; init; } = [];
 
-    /// <summary>The user and the machine that it came from.</summary>
+    /// <summary>The user and the machine that the file came from.</summary>
     public string By { get; init; } = "";
 
     /// <summary>Whether the file records that a command has set a property such as <c>maintenance-mode</c>.</summary>
@@ -32,6 +32,7 @@ internal sealed record ParseRevision(long Id, AgreedText Revision) : Configurati
 /// <summary>Asks for the file with which this incarnation started.</summary>
 internal sealed record ReadStartFile(long Id) : ConfigurationCall(Id);
 
+/// <summary>The reply to a call that parses or reads a cluster file.</summary>
 /// <param name="File">Null if there are errors.</param>
 internal sealed record FileParsed(long Id, ParsedFile? File, IReadOnlyList<string> Errors) : Reply(Id);
 
@@ -45,6 +46,8 @@ internal sealed record FileParsed(long Id, ParsedFile? File, IReadOnlyList<strin
 internal sealed record InspectChange(long Id, IReadOnlyList<(Resource? Now, Resource Next)> Resources, int? Key)
     : ConfigurationCall(Id);
 
+/// <summary>The reply to <see cref="InspectChange"/>.</summary>
+/// <param name="WithoutKey">The peers that have not proved that they have the key.</param>
 internal sealed record ChangeInspected(long Id, IReadOnlyList<string> ParameterErrors, NodeSet WithoutKey) : Reply(Id)
 {
     /// <summary>The resources whose agents can apply the new parameters without a stop.</summary>
@@ -54,6 +57,7 @@ internal sealed record ChangeInspected(long Id, IReadOnlyList<string> ParameterE
 /// <summary>Asks whether this machine could run a packed file that is not committed. It changes nothing.</summary>
 internal sealed record TryFile(long Id, string Text) : ConfigurationCall(Id);
 
+/// <summary>The reply to <see cref="TryFile"/>.</summary>
 /// <param name="Error">Why the machine could not run the file; empty if it could.</param>
 /// <param name="Doubt">What the machine would run without, such as one of its networks; otherwise empty.</param>
 /// <param name="Key">A digest of the key in <c>key-file</c>.</param>
@@ -65,6 +69,7 @@ internal sealed record FileTried(long Id, string Error = "", string Doubt = "", 
 /// </param>
 internal sealed record PrepareRevision(long Id, ParsedFile File, bool IsLive) : ConfigurationCall(Id);
 
+/// <summary>The reply to <see cref="PrepareRevision"/>.</summary>
 /// <param name="Error">Empty if the machine can run the revision.</param>
 /// <param name="KeepsKey">The existing sessions with the peers stay valid.</param>
 internal sealed record RevisionPrepared(long Id, string Error = "", bool KeepsKey = true) : Reply(Id);
@@ -84,7 +89,7 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
 
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
-/// <summary>Notes beside the cluster file that this cluster exists; see <see cref="Started.Evidence"/>.</summary>
+/// <summary>Stores beside the cluster file which cluster and generation it belongs to. The next start reads that as <see cref="Started.Evidence"/>, even if the data directory is lost.</summary>
 internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationCall(Id)
 {
     /// <summary>
@@ -105,7 +110,7 @@ internal enum FileState
     Edited,
     Unreadable,
 
-    /// <summary>See <see cref="InstallRevision.MayWriteLater"/>.</summary>
+    /// <summary>The node runs a revision whose files could not be written yet (<see cref="InstallRevision.MayWriteLater"/>).</summary>
     Unwritten,
 }
 

@@ -40,13 +40,17 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
     /// </summary>
     public DiskLevel After(DiskLevel before)
     {
-        var full = before == DiskLevel.Full ? 4 : 1;
-        var low = before == DiskLevel.Roomy ? 4 : 5;
-        return !HasReserve || IsBelow(full * Math.Min(Bytes / 64, 16 << 20), full * Math.Min(Files / 64, 64))
-            ? DiskLevel.Full
-            : IsBelow(low * Math.Min(Bytes / 10, 2L << 30) / 4, low * Math.Min(Files / 10, 10_000) / 4)
-                ? DiskLevel.Low
-                : DiskLevel.Roomy;
+        // The threshold of Full is 1/64 of the disk, at most 16 MiB or 64 inodes. Leaving Full takes four times that.
+        var fullFactor = before == DiskLevel.Full ? 4 : 1;
+        var fullBytes = fullFactor * Math.Min(Bytes / 64, 16 << 20);
+        var fullFiles = fullFactor * Math.Min(Files / 64, 64);
+        if (!HasReserve || IsBelow(fullBytes, fullFiles)) return DiskLevel.Full;
+
+        // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes a quarter more.
+        var lowQuarters = before == DiskLevel.Roomy ? 4 : 5;
+        var lowBytes = lowQuarters * Math.Min(Bytes / 10, 2L << 30) / 4;
+        var lowFiles = lowQuarters * Math.Min(Files / 10, 10_000) / 4;
+        return IsBelow(lowBytes, lowFiles) ? DiskLevel.Low : DiskLevel.Roomy;
     }
 
     public string Describe() => $"{TextOf(FreeBytes)} of {TextOf(Bytes)}"

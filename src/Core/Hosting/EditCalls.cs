@@ -8,14 +8,17 @@ namespace Ocf.Hosting;
 /// </summary>
 internal abstract record EditFile(long Id, Payload Content) : ConfigurationCall(Id);
 
+/// <summary>Adds a node to the file.</summary>
 internal sealed record EditInNode(long Id, Payload Content, NodeContact Node, string Zone) : EditFile(Id, Content);
 
+/// <summary>Removes a node from the file.</summary>
 internal sealed record EditOutNode(long Id, Payload Content, string Node) : EditFile(Id, Content);
 
+/// <summary>Sets the key files that the file names.</summary>
 /// <param name="PreviousKey">Empty for none.</param>
 internal sealed record EditKeys(long Id, Payload Content, string Key, string PreviousKey) : EditFile(Id, Content);
 
-/// <summary>Adds the modes that commands have set in the running file, unless this one names them.</summary>
+/// <summary>Copies the modes that commands have set, such as <c>maintenance-mode</c>, from the running file. A mode that <c>Content</c> names itself is left alone.</summary>
 internal sealed record KeepModes(long Id, Payload Content, Payload Running) : EditFile(Id, Content);
 
 /// <param name="Error">Empty if the edit succeeded.</param>

@@ -59,8 +59,15 @@ internal sealed class HeldEffects(int most)
         var kept = 0;
         for (var i = 0; i < _held.Count; i++)
         {
-            if (_held[i].After <= durable) _taken.Add(_held[i]);
-            else _held[kept++] = _held[i];
+            if (_held[i].After <= durable)
+            {
+                _taken.Add(_held[i]);
+            }
+            else
+            {
+                _held[kept] = _held[i];
+                kept++;
+            }
         }
 
         _held.RemoveRange(kept, _held.Count - kept);

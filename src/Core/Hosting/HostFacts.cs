@@ -2,8 +2,8 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>What the host knows of its node, and no single component does.</summary>
-/// <param name="Stack">Only to be read, and only for an answer to a client.</param>
+/// <summary>Facts about a node that only its host has, because they belong to no single component.</summary>
+/// <param name="Stack">The node's components. They may only be read, and only to answer a client.</param>
 /// <param name="Date">The wall clock in seconds since 1970.</param>
 public sealed record HostFacts(Stack Stack, long Date, MachineFacts Machine);
 

@@ -10,15 +10,14 @@ namespace Ocf.Hosting;
 /// <param name="Self">The node that the store belongs to.</param>
 /// <param name="Members">The names of all nodes by their numbers, as this incarnation knows them; "" for a gap.</param>
 /// <param name="HadOtherNodes">The cluster has had other nodes since this store began.</param>
-/// <param name="FirstLife">The incarnation in which this store began, or in which it has reached level 2.</param>
+/// <param name="FirstLife">The incarnation in which this store was created, or in which it reached protocol level 2.</param>
 [Wire(0, 32)]
 public sealed partial record BootRecord(
     ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,
     [Since(2)] bool HadOtherNodes = false, [Since(2)] ulong FirstLife = 0) : Record;
 
 /// <summary>
-/// The generation of the next incarnation. The host stops all other components when one writes this, so nothing acts
-/// for the former generation while the disk works.
+/// The generation of the next incarnation. Once a component has written this record, the host steps no other component, so that nothing acts for the previous generation while the write is under way.
 /// </summary>
 [Wire(40, 33), Since(FeatureLevel.Generations)]
 internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
@@ -33,17 +32,17 @@ internal sealed partial record GenerationRecord(ClusterGeneration Generation) : 
 [Wire(10, 37), Since(FeatureLevel.Identity)]
 internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 
-/// <summary>The node stands down, because these nodes served an unrelated history.</summary>
+/// <summary>Records that the node stands down, because the nodes <c>To</c> have served an unrelated history.</summary>
 /// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
 [Wire(40, 34), Since(FeatureLevel.Identity)]
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;
 
 /// <summary>
-/// The newest report about this node's own stage. If that says removed, the node stands down at each start.
+/// The cluster's newest report about this node's stage, such as learner or removed. A removed node stands down at each start.
 /// </summary>
 /// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
-/// <param name="Revision">As in the report; zero if the node has left for a removal that was not committed yet.</param>
-/// <param name="Position">As in the report.</param>
+/// <param name="Revision">The revision in the report; zero if the node has left for a removal that was not committed yet.</param>
+/// <param name="Position">The position in the report.</param>
 [Wire(40, 35), Since(FeatureLevel.Stages)]
 internal sealed partial record StageRecord(NodeStage Stage, ulong Generation, ulong Revision, ulong Position)
     : Record, ILevelRecord

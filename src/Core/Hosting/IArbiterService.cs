@@ -14,7 +14,7 @@ internal interface IArbiterService
     /// <param name="records">The whole store, with the records of other services.</param>
     void Start(Instant now, IReadOnlyList<Record> records);
 
-    /// <summary>Null if the request is for another service.</summary>
+    /// <summary>Handles a request and returns the answer; null if the request is for another service.</summary>
     Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects);
 
     /// <summary>

@@ -17,7 +17,7 @@ internal enum KeyAction
 
 /// <summary>One step of a key rotation on one machine.</summary>
 /// <param name="Revision">The node must run this revision or a later one.</param>
-/// <param name="File">As <c>key-file</c> would name it.</param>
+/// <param name="File">The key file, in the form that the setting <c>key-file</c> has.</param>
 /// <param name="Envelope">The key to store, encrypted to the node's <see cref="KeyResult.PublicKey"/>.</param>
 [Wire, Since(FeatureLevel.KeyRotation)]
 internal sealed partial record KeyStep(
@@ -26,7 +26,7 @@ internal sealed partial record KeyStep(
 /// <summary>What a machine reports after a <see cref="KeyStep"/>.</summary>
 /// <param name="Error">Empty if the step succeeded.</param>
 /// <param name="Arbiters">The arbiters that have accepted the node's current keys, as <c>HOST:PORT</c>.</param>
-/// <param name="PublicKey">Its private key is only in the node's memory, until the rotation ends.</param>
+/// <param name="PublicKey">The key to which a new cluster key is encrypted for this node. The matching private key exists only in the node's memory, until the rotation ends.</param>
 /// <param name="IsTransient">The error may end by itself.</param>
 [Wire, Since(FeatureLevel.KeyRotation)]
 internal sealed partial record KeyResult(
@@ -47,8 +47,9 @@ internal sealed record ReadRetiredKey(long Id, string File) : ConfigurationCall(
 internal sealed record RetiredKeyRead(long Id, Payload Key) : Reply(Id);
 
 /// <summary>Generates a key, and encrypts it to each of these <see cref="KeyResult.PublicKey"/>s.</summary>
-/// <param name="Present">The key file of that revision. The new one goes beside it.</param>
+/// <param name="Present">The key file of <c>Revision</c>. The new key file goes beside it.</param>
 internal sealed record MakeKey(long Id, string Present, ulong Revision, IReadOnlyList<Payload> Receivers)
     : ConfigurationCall(Id);
 
+/// <summary>The reply to <see cref="MakeKey"/>: the name of the new key file, and the encrypted key for each receiver.</summary>
 internal sealed record KeyMade(long Id, string File, IReadOnlyList<Payload> Envelopes, string Error = "") : Reply(Id);

@@ -29,6 +29,7 @@ public sealed class NodeHost
     /// </summary>
     public const int MaxHeld = 4096;
 
+    /// <summary>The most steps that one input may cause. More would mean that events raise each other forever.</summary>
     private const int MaxCascade = 1_000_000;
 
     private readonly Stack _stack;
@@ -39,11 +40,17 @@ public sealed class NodeHost
     private readonly Queue<Pending> _inbox = new(capacity: 64);
     private readonly HeldEffects _held = new(MaxHeld);
     private readonly AuditedCalls _audited;
+
+    // By component: the last write that it depends on. What it sends waits for that write.
     private readonly long[] _dependsOn;
 
     // By component, the last write that it depends on, not counting its own writes that may be overtaken.
     private readonly long[] _firmlyDependsOn;
+
+    // By component that hears late: the last write that any of its events has had to wait for.
     private readonly long[] _hearsLateUpTo;
+
+    // By component: the last write that any of its answers to clients has had to wait for.
     private readonly long[] _answersWaitFor;
     private readonly bool[] _hasStarted;
     private BootRecord? _boot;
@@ -52,7 +59,7 @@ public sealed class NodeHost
     private long _durable;
     private Instant _diskSilentSince;
 
-    // The component that has written a GenerationRecord, or -1.
+    // The component that has written a GenerationRecord, after which no other is stepped; -1 while all are active.
     private int _lastActive = -1;
 
     public NodeHost(NodeId self, Stack stack, Ports ports, IHostObserver? observer = null)
@@ -83,7 +90,7 @@ public sealed class NodeHost
     /// <inheritdoc cref="Started.Evidence"/>
     internal Evidence Evidence { get; init; }
 
-    /// <summary>The <see cref="IncarnationRefused.Last"/> that has ended the last incarnation; else zero.</summary>
+    /// <summary>If peers have refused the last incarnation, the number that they remember (<see cref="IncarnationRefused.Last"/>); otherwise zero.</summary>
     internal ulong RefusedUpTo { get; init; }
 
     /// <summary>Zero before the start, and if the store is refused.</summary>
@@ -111,7 +118,8 @@ public sealed class NodeHost
     /// A guess at a number above those on the node's earlier disks, such as the wall clock. If it is too low, the peers
     /// refuse the incarnation, and the node must start again.
     /// </param>
-    /// <param name="machine">See <see cref="Started.Boot"/>, and for the date <see cref="Started.Date"/>.</param>
+    /// <param name="machine">Identifies the machine's current boot (<see cref="Started.Boot"/>).</param>
+    /// <param name="date">The wall clock in seconds since 1970.</param>
     public void Start(IReadOnlyList<Record> records, ulong leastIncarnation = 1, string machine = "", long date = 0)
     {
         var last = records.OfType<BootRecord>().SingleOrDefault();
@@ -129,8 +137,9 @@ public sealed class NodeHost
             Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
         _boot = StoreOwner.Note(last, incarnation, level, Self, configuration);
 
-        // The refusal shows that the node has run on another store since this store was created.
-        Write(_boot = RefusedUpTo > 0 ? _boot with { FirstLife = incarnation } : _boot);
+        // A refusal by the peers shows that the node has run on another store since this store was created.
+        if (RefusedUpTo > 0) _boot = _boot with { FirstLife = incarnation };
+        Write(_boot);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
         var yielded = records.OfType<YieldRecord>().FirstOrDefault(it => it.Generation == (generation?.Number ?? 0));
         var started = StoreOwner.StartOf(_boot) with
@@ -183,19 +192,25 @@ public sealed class NodeHost
         if (command is ClientRequest request)
         {
             if (request is HostedRequest hosted) request = hosted with { Host = Facts };
-            if (!IsHalted && ReaderOf(request.Tag) is >= 0 and var owner && _audited.OnRequest(request) is { } audited)
+            if (!IsHalted && ReaderOf(request.Tag) is >= 0 and var owner
+                && _audited.OnRequest(request) is { } audited)
             {
                 Audit(owner, audited);
                 Drain();
             }
 
-            if (ReaderOf(request.Tag) is >= 0 and var reader) Run(reader, Self, request);
+            var receiver = ReaderOf(request.Tag);
+            if (receiver >= 0) Run(receiver, Self, request);
             else if (!IsHalted) _ports.Clients.Lose(request.Call);
             return;
         }
 
         if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
-        if (!IsHalted && StoreOwner.Renew(_boot, (command as Reconfigured)?.Next) is { } boot) Write(_boot = boot);
+        if (!IsHalted && StoreOwner.Renew(_boot, (command as Reconfigured)?.Next) is { } boot)
+        {
+            _boot = boot;
+            Write(boot);
+        }
         var hearers = _routes.HearersOf(command.GetType());
         Invariant.That(hearers.Length > 0);
         foreach (var hearer in hearers) Dispatch(hearer, command, cause: 0);
@@ -254,7 +269,8 @@ public sealed class NodeHost
     {
         if (_routes.Kinds[component].HearsLate)
         {
-            cause = _hearsLateUpTo[component] = Math.Max(cause, _hearsLateUpTo[component]);
+            cause = Math.Max(cause, _hearsLateUpTo[component]);
+            _hearsLateUpTo[component] = cause;
             if (cause > _durable)
             {
                 Hold(component, cause, new Effect(EffectKind.Raise, @event, To: default, Delay: default));
@@ -267,6 +283,7 @@ public sealed class NodeHost
 
     private bool IsActive(int component) => _lastActive < 0 || _lastActive == component;
 
+    /// <summary>Steps the components for all queued events, including those that these steps raise.</summary>
     private void Drain()
     {
         for (var cascade = 0; !IsHalted && _inbox.TryDequeue(out var next); cascade++)
@@ -295,6 +312,7 @@ public sealed class NodeHost
         _effects.Clear();
     }
 
+    /// <summary>Carries out one effect, or holds it until the writes that it depends on are durable.</summary>
     private void CarryOut(int component, in Effect effect)
     {
         switch (effect.Kind)
@@ -309,7 +327,8 @@ public sealed class NodeHost
             case EffectKind.Delete:
                 Invariant.That(!_stack.Kinds[component].HearsLate);
                 _ports.Disk.Delete(NextWrite(), (RecordRange)effect.Event);
-                _dependsOn[component] = _firmlyDependsOn[component] = _written;
+                _firmlyDependsOn[component] = _written;
+                _dependsOn[component] = _written;
                 break;
             case EffectKind.After:
                 _ports.Clock.WakeAfter(effect.Delay, component, (Alarm)effect.Event);
@@ -362,7 +381,8 @@ public sealed class NodeHost
     private void SetLevel(int level)
     {
         Invariant.That(Speaks.Contains(level));
-        _ports.Network.Level = _level = level;
+        _level = level;
+        _ports.Network.Level = level;
         _ports.Disk.Level = level;
     }
 
@@ -384,6 +404,7 @@ public sealed class NodeHost
         else Halt("the disk has not answered for so long that the node can keep no more promises");
     }
 
+    /// <summary>Carries out a held effect whose write is now durable. An effect that was held for longer than its component allowed goes back to that component instead.</summary>
     private void Release(in HeldEffect held)
     {
         var effect = held.Effect;
@@ -403,6 +424,7 @@ public sealed class NodeHost
         else _ports.Pass(component, call, _stack.Standing);
     }
 
+    /// <summary>Passes an effect to its port. A reliable message goes to the link component instead.</summary>
     private void Emit(int component, in Effect effect)
     {
         if (effect.Event is not Message message)

@@ -66,6 +66,7 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
     internal bool IsRunning { get; init; }
 }
 
+/// <summary>A fencing device's answer to a <see cref="PowerCall"/>.</summary>
 public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : Reply(Id)
 {
     /// <summary>The time in milliseconds since 1970, for display; zero if the environment does not supply it.</summary>
@@ -152,8 +153,7 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
 
     /// <summary>
     /// The fencing token of the instance: greater than that of every instance that was started or promoted before.
-    /// Storage that has seen a greater one can refuse what comes with this one. Zero if this incarnation of the node
-    /// has not started the instance.
+    /// Storage that has seen a greater token can refuse requests that carry this one. Zero if this incarnation of the node has not started the instance.
     /// </summary>
     public ulong Token { get; init; }
 
@@ -179,6 +179,7 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
     public NodeId? Peer { get; init; }
 }
 
+/// <summary>The result of an <see cref="AgentCall"/>.</summary>
 /// <param name="Id">The call that this answers.</param>
 /// <param name="ExitCode">The agent's exit code, when it exited.</param>
 /// <param name="Reason">What the agent said about a failure (<c>ocf-exit-reason</c>), for people.</param>

@@ -6,6 +6,7 @@ namespace Ocf.Hosting;
 /// The notification that an agent gets about the other instances of its clone, before and after some of them change (RA
 /// API 1.1, <c>notify</c>).
 /// </summary>
+/// <param name="IsBefore">True for the notification before the action, and false for the one after it.</param>
 /// <param name="Action">What is done with the instances on the nodes <paramref name="Subjects"/>.</param>
 /// <param name="Transition">Absent for a change that was not planned, such as the loss of a node.</param>
 [Wire, Since(2), ReleasedAt(2)]
@@ -43,7 +44,7 @@ public sealed partial record CloneTransition(
         _ => this,
     };
 
-    /// <summary>What remains once the action has succeeded on those nodes.</summary>
+    /// <summary>Returns the rest of the transition, once the action has succeeded on the nodes.</summary>
     internal CloneTransition After(AgentAction action, NodeSet nodes) => Without(action, nodes) with
     {
         Active = action == AgentAction.Stop ? Active - nodes : Active | nodes,

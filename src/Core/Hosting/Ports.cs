@@ -10,15 +10,16 @@ public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
     IPinger Pinger)
 {
-    /// <summary>Without it the node applies no revision by itself, and answers no request about them.</summary>
+    /// <summary>Optional. Without this port the node applies no revision by itself, and answers no request about revisions.</summary>
     internal IClusterFile? ClusterFile { get; init; }
 
-    /// <summary>Without it no arbiter or quorum disk ever answers.</summary>
+    /// <summary>Optional. Without this port no arbiter or quorum disk ever answers.</summary>
     internal IWitnesses? Witnesses { get; init; }
 
-    /// <summary>Without it a node that loses its store forgets what it has started.</summary>
+    /// <summary>Optional. Without this port a node that loses its store forgets what it has started.</summary>
     internal IBootNotes? BootNotes { get; init; }
 
+    /// <summary>Writes the wall clock into a <see cref="DatedAlarm"/>. Any other timer is returned unchanged.</summary>
     internal Alarm Dated(Alarm timer) => timer is DatedAlarm dated ? dated with { Date = Clock.Date } : timer;
 
     /// <summary>

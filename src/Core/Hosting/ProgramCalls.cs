@@ -5,8 +5,7 @@ namespace Ocf.Hosting;
 /// <summary>
 /// The node's side of one client connection (paper 3.3.2), in both simulation and production. It authorises and admits
 /// the client's requests, and queues its answers. Open calls and queued answers are both bounded, so the node never
-/// waits for a client: if the client reads too slowly, the call is lost and the client is notified. A "room" is a quota
-/// of queued answers.
+/// waits for a client: if the client reads too slowly, the call is lost and the client is notified. Each queued answer counts against a quota, which public names call a "room".
 /// </summary>
 /// <param name="session">Identifies the connection within one incarnation of the node.</param>
 /// <param name="access">What the user of the client may do; nothing if it is null.</param>
@@ -39,6 +38,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// </summary>
     private const int ReaderReserve = MaxWaiting / OwnRooms;
 
+    /// <summary>The most lost calls that may wait to be reported before the client is disconnected.</summary>
     private const int MaxLost = 100_000;
 
     /// <summary>The timeout after which a client that reads nothing is disconnected.</summary>
@@ -48,9 +48,16 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private static readonly string Unreadable =
         $"these bytes are no request that this release knows; its newest protocol level is {ProtocolLevel.Newest}";
 
+    // The numbers of the open calls.
     private readonly SortedSet<ulong> _open = [];
+
+    // The frames that the client has yet to read, each with the quota that it counts against.
     private readonly Queue<(ClientTold Told, Room Room)> _waiting = new();
+
+    // The lost calls that are reported once _waiting is empty.
     private readonly Queue<ulong> _lost = new();
+
+    // The quotas: one for each group membership, one for all other calls, and one for notices of lost memberships.
     private readonly SortedDictionary<ulong, Room> _ownRooms = [];
     private readonly Room _common = new();
     private readonly Room _notices = new();
@@ -59,6 +66,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     // mistaken for the answer to a new call.
     private ulong _spent;
 
+    // Whether the client has ever made a request that needs more than read access.
     private bool _hasUsed;
 
     // The peak number of open calls since the queue was last empty. An ended call still needs room for its last answer.
@@ -100,7 +108,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (ask.Request is null) return _open.Contains(call) ? Drop(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
             return Refuse(call, ClientStatus.Invalid, "that is no request of a client");
-        if (!(access >= request.Needs))
+        var isAllowed = access >= request.Needs;
+        if (!isAllowed)
             return Refuse(call, ClientStatus.Forbidden, $"{NotAllowed} {request.Needs.ToString().ToLowerInvariant()}");
         if (call <= _spent || _open.Contains(call))
         {
@@ -136,6 +145,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         _mostOpen = Math.Max(_open.Count, _waiting.Count == 0 ? 0 : _mostOpen);
         var room = _ownRooms.GetValueOrDefault(told.Call, _common);
+        // A frame with call number zero belongs to no call, so it is just dropped.
         if (IsFull(room)) return told.Call == 0 ? null : EndAsLost(told.Call);
         Put(told, room);
         return null;
@@ -165,6 +175,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return ended;
     }
 
+    /// <summary>Queues the refusal of a request.</summary>
+    /// <returns>The event for the components, as for <see cref="Keep"/>.</returns>
     public Event? Refuse(ulong call, ClientStatus status, string why) =>
         Keep(new ClientTold(call, status, why, Standing: default, IsLast: true));
 
@@ -174,8 +186,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private bool IsFull(Room room)
     {
         if (room == _common) return room.Waiting >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen);
-        var rooms = access >= ClientAccess.Use ? OwnRooms : room.Waiting < ReaderReserve ? 2 : 1;
-        return room.Waiting >= MaxWaiting || _waiting.Count - _common.Waiting - _notices.Waiting >= rooms * MaxWaiting;
+        var readOnlyMultiple = room.Waiting < ReaderReserve ? 2 : 1;
+        var multiple = access >= ClientAccess.Use ? OwnRooms : readOnlyMultiple;
+        var waitingForMemberships = _waiting.Count - _common.Waiting - _notices.Waiting;
+        return room.Waiting >= MaxWaiting || waitingForMemberships >= multiple * MaxWaiting;
     }
 
     private void Put(ClientTold response, Room room)
@@ -193,10 +207,12 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return Drop(call, isLost: true);
     }
 
+    /// <summary>Ends a call before its last answer. Returns the event for the components; null if it was not open.</summary>
     private CallEnded? Drop(ulong call, bool isLost)
     {
         _spent = Math.Max(_spent, call);
-        return Close(call) ? new CallEnded(new ClientCall(session, call), HasDied: isLost) : null;
+        var wasOpen = Close(call);
+        return wasOpen ? new CallEnded(new ClientCall(session, call), HasDied: isLost) : null;
     }
 
     private bool Close(ulong call)

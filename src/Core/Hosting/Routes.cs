@@ -8,8 +8,13 @@ namespace Ocf.Hosting;
 /// </summary>
 public sealed class Routes
 {
+    // Components are identified by their index in Kinds. This has the owner of each message family, or -1.
     private readonly int[] _byFamily;
+
+    // By component: the event types that it raises, with their subscribers.
     private readonly Route[][] _routes;
+
+    // The subscribers of the events that local clients cause, other than requests.
     private readonly Route[] _commands;
 
     /// <param name="kinds">Lowest layer first, one of each role.</param>
@@ -42,7 +47,7 @@ public sealed class Routes
     /// <summary>The component that carries all but <see cref="Channel.Datagram"/> messages, or -1.</summary>
     public int Link { get; }
 
-    /// <summary>The components that hear what this one raises.</summary>
+    /// <summary>Returns the subscribers of an event that the component has raised.</summary>
     public ReadOnlySpan<int> HearersOf(int component, Event raised)
     {
         // A component raises a handful of types, so comparing them is quicker than a table.
@@ -50,6 +55,8 @@ public sealed class Routes
         foreach (var route in _routes[component])
             if (ReferenceEquals(route.Type, type))
                 return route.Hearers;
+
+        // Any component may report a misbehaving peer without declaring it.
         if (raised is PeerMisbehaved) return FindHearers(type);
         throw new InvariantViolation($"{Kinds[component]} raises {type.Name}, which it does not declare");
     }
@@ -78,8 +85,13 @@ public sealed class Routes
     {
         var owned = new List<Record>?[Kinds.Length];
         foreach (var record in records)
-            if (OwnerOf(record.Tag) is >= 0 and var owner)
-                (owned[owner] ??= []).Add(record);
+        {
+            var owner = OwnerOf(record.Tag);
+            if (owner < 0) continue;
+            var ownRecords = owned[owner] ?? [];
+            ownRecords.Add(record);
+            owned[owner] = ownRecords;
+        }
         return owned;
     }
 
@@ -92,6 +104,8 @@ public sealed class Routes
         foreach (var raised in kind.Raises)
         {
             var hearers = FindHearers(raised);
+
+            // Arrived needs no subscriber, because the host delivers its message to the owner.
             if (hearers.Length == 0 && raised != typeof(Arrived) && !IsHiddenFromPlugIn(raised))
                 throw new CompositionFault($"{kind} raises {raised.Name}, and no component hears it");
             routes.Add(new Route(raised, hearers));

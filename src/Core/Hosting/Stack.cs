@@ -5,6 +5,7 @@ namespace Ocf.Hosting;
 /// <summary>The components of one incarnation of a node, made from their kinds (paper 4.1).</summary>
 public sealed class Stack
 {
+    // The components as their kinds have created them, before any is replaced.
     private readonly IComponent[] _made;
     private readonly IStanding? _standing;
 

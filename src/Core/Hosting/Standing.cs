@@ -8,7 +8,7 @@ namespace Ocf.Hosting;
 /// </summary>
 /// <param name="View">
 /// The node's view, as a number that grows with every view; zero without one. While the view has quorum the number is a
-/// fencing token: storage that has seen a greater one can refuse what comes with this one.
+/// fencing token: storage that has seen a greater number can refuse requests that carry this one.
 /// </param>
 [Wire]
 public readonly partial record struct Standing(ulong View, bool IsQuorate);

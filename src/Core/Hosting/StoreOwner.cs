@@ -12,10 +12,7 @@ internal static class StoreOwner
     public static BootRecord Note(
         BootRecord? last, ulong incarnation, int level, NodeId self, ClusterConfiguration configuration)
     {
-        // An incarnation that starts below that level cannot write the field, so the next incarnation does.
-        var first = last is null || level < FeatureLevel.StoreNumbers ? incarnation
-            : last.FirstLife > 0 ? last.FirstLife
-            : last.Incarnation;
+        var first = FindFirstIncarnation(last, incarnation, level);
         string[] names = [.. configuration.Nodes.Select(node => node.Name)];
         var hadOthers = last is not null && (last.HadOtherNodes || !last.Members.SequenceEqual(names));
         return new(incarnation, self, names, hadOthers, first);
@@ -31,11 +28,12 @@ internal static class StoreOwner
     /// <summary>
     /// Returns the updated boot record after a reconfiguration that changes the nodes; null if they are the same.
     /// </summary>
-    public static BootRecord? Renew(BootRecord? last, ClusterConfiguration? next) =>
-        last is not null && next is not null
-        && Note(last, last.Incarnation, FeatureLevel.StoreNumbers, last.Self, next) is var boot && boot != last
-            ? boot
-            : null;
+    public static BootRecord? Renew(BootRecord? last, ClusterConfiguration? next)
+    {
+        if (last is null || next is null) return null;
+        var boot = Note(last, last.Incarnation, FeatureLevel.StoreNumbers, last.Self, next);
+        return boot != last ? boot : null;
+    }
 
     /// <summary>
     /// Returns a sentence that says why the node may not use the store and what to do; empty if it may.
@@ -58,14 +56,23 @@ internal static class StoreOwner
         foreach (var node in configuration.AllNodes)
         {
             var name = configuration.NameOf(node);
-            if (node.Index >= last.Members.Count || last.Members[node.Index] is var previous && previous == "")
-                continue;
-            if (previous != name)
+            if (node.Index >= last.Members.Count) continue;
+            var previous = last.Members[node.Index];
+            if (previous != "" && previous != name)
                 return $"number {node.Index} was that of node {previous} and is now that of {name}: give {name} "
                     + $"another "
                     + "'number' in the cluster file, or start this node once with a file in which no node has it";
         }
 
         return "";
+    }
+
+    /// <summary>Returns the value for <see cref="BootRecord.FirstLife"/>.</summary>
+    private static ulong FindFirstIncarnation(BootRecord? lastBoot, ulong incarnation, int level)
+    {
+        if (lastBoot is null || level < FeatureLevel.StoreNumbers) return incarnation;
+
+        // An incarnation that started below that level could not write the field, so this one does it on its behalf.
+        return lastBoot.FirstLife > 0 ? lastBoot.FirstLife : lastBoot.Incarnation;
     }
 }

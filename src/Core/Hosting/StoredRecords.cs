@@ -50,15 +50,29 @@ public sealed class StoredRecords
     public void Apply(in StoreChange change)
     {
         Invariant.That(change.Key.Key <= change.Last);
-        if (!_byTag.TryGetValue(change.Key.Tag, out var entries)) _byTag.Add(change.Key.Tag, entries = []);
+        if (!_byTag.TryGetValue(change.Key.Tag, out var entries))
+        {
+            entries = [];
+            _byTag.Add(change.Key.Tag, entries);
+        }
+
+        // The change replaces or deletes the entries from first up to, but not including, end.
         var first = FirstFrom(entries, change.Key.Key);
         var end = first;
         for (; end < entries.Count && entries[end].Key <= change.Last; end++)
             Length -= StoreChange.HeaderLength + entries[end].Bytes.Length;
         if (change.Bytes is { } bytes)
         {
-            if (first < end) entries[first++] = new Entry(change.Key.Key, bytes);
-            else entries.Insert(first, new Entry(change.Key.Key, bytes));
+            var entry = new Entry(change.Key.Key, bytes);
+            if (first < end)
+            {
+                entries[first] = entry;
+                first++;
+            }
+            else
+            {
+                entries.Insert(first, entry);
+            }
             Length += change.Length;
         }
 

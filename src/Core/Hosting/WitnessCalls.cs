@@ -13,6 +13,7 @@ internal abstract record WitnessCall(long Id, TimeSpan Timeout) : Request;
 internal sealed record ArbiterCall(long Id, ArbiterAddress Arbiter, Message Request, TimeSpan Timeout)
     : WitnessCall(Id, Timeout);
 
+/// <summary>The result of an <see cref="ArbiterCall"/>.</summary>
 /// <param name="Answer">Null if the call has failed.</param>
 /// <param name="Fault">Why it has failed, for people.</param>
 internal sealed record ArbiterReply(long Id, Message? Answer, string Fault = "") : Reply(Id);
@@ -23,6 +24,7 @@ internal sealed record ArbiterReply(long Id, Message? Answer, string Fault = "")
 internal sealed record HeuristicsCall(long Id, IReadOnlyList<KeyValuePair<string, string>> Commands, TimeSpan Timeout)
     : WitnessCall(Id, Timeout);
 
+/// <summary>The result of a <see cref="HeuristicsCall"/>.</summary>
 /// <param name="Fault">Which command has failed, and how; empty if all have exited with 0.</param>
 internal sealed record HeuristicsReply(long Id, string Fault = "") : Reply(Id);
 
@@ -41,9 +43,10 @@ internal sealed record QuorumDiskCall(long Id, string Device, ulong Identity, Pa
     public bool Erases { get; init; }
 }
 
+/// <summary>The result of a <see cref="QuorumDiskCall"/>.</summary>
 /// <param name="Identity">The random number that the disk got when it was initialised; zero if the call failed.</param>
 /// <param name="Sectors">
-/// By node index, also of former nodes; empty or missing if never written. A damaged sector fails the call.
+/// The sectors by node index, including those of removed nodes. A sector that was never written is empty or missing. A damaged sector fails the call.
 /// </param>
 /// <param name="Fault">Why the call has failed, for people.</param>
 internal sealed record QuorumDiskReply(long Id, ulong Identity, IReadOnlyList<Payload> Sectors, string Fault = "")

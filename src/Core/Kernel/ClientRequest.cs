@@ -40,20 +40,20 @@ public abstract record ClientRequest : Message
     /// </summary>
     public string Caller { get; init; } = "";
 
-    /// <summary>For the audit trail, without secrets; null unless it is a command of an operator.</summary>
+    /// <summary>The request as a text for the audit trail, without secrets; null unless it is an operator's command.</summary>
     internal virtual string? Audited => null;
 }
 
 /// <summary>What a user may do on the local socket; each includes those before it.</summary>
 public enum ClientAccess
 {
-    /// <summary>See the cluster.</summary>
+    /// <summary>Read the cluster's status and state.</summary>
     Read,
 
-    /// <summary>Keep something in it: entries of the replicated state, groups, elections.</summary>
+    /// <summary>Keep something in the cluster: entries of the replicated state, groups, elections.</summary>
     Use,
 
-    /// <summary>Change it.</summary>
+    /// <summary>Change the cluster itself.</summary>
     Administer,
 }
 

@@ -83,12 +83,17 @@ public sealed class Effects
     public void Clear()
     {
         // Most steps have one effect or two, for which a call of Array.Clear costs more than the loop.
-        while (Count > 0) _effects[--Count] = default;
+        while (Count > 0)
+        {
+            Count--;
+            _effects[Count] = default;
+        }
     }
 
     private void Add(in Effect effect)
     {
         if (Count == _effects.Length) Array.Resize(ref _effects, Count * 2);
-        _effects[Count++] = effect;
+        _effects[Count] = effect;
+        Count++;
     }
 }

@@ -70,7 +70,7 @@ public abstract record Record : Event
     /// <summary>Distinguishes records of one kind, such as by node number or log position.</summary>
     public virtual ulong Key => 0;
 
-    /// <summary>See <see cref="Message.Overtakes"/>.</summary>
+    /// <summary>Whether a message that <see cref="Message.Overtakes"/> may leave before this record is durable.</summary>
     internal virtual bool MayBeOvertaken => false;
 
     public abstract void Encode(WireWriter writer);
@@ -139,10 +139,10 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// </summary>
     public ulong Store { get; init; }
 
-    /// <summary>Null until the cluster is recovered or restored.</summary>
+    /// <summary>The cluster's generation; null until the cluster is recovered or restored.</summary>
     internal ClusterGeneration? Generation { get; init; }
 
-    /// <summary>Null on an empty store, and on a remote node.</summary>
+    /// <summary>What the store has recorded about earlier views; null on an empty store, and on a remote node.</summary>
     internal IViewHistory? History { get; init; }
 
     /// <summary>Random bits of this incarnation.</summary>
@@ -151,6 +151,7 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>The cluster's identity; null until the store has recorded it.</summary>
     internal ClusterIdentity? Cluster { get; init; }
 
+    /// <summary>The cluster and generation that the machine has recorded beside its cluster file.</summary>
     internal Evidence Evidence { get; init; }
 
     /// <summary>What earlier incarnations of this boot have noted outside the store, in order.</summary>

@@ -1,8 +1,7 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// Something that an administrator should know or fix, made by a <see cref="FindingKind"/>. Code reads its code,
-/// subject and arguments. The two texts are for people, and travel with it because a reader may not know the kind.
+/// Something that an administrator should know or fix, made by a <see cref="FindingKind"/>. Programs read its code, subject and arguments. <c>Text</c> and <c>Remedy</c> are for people, and are sent along because a reader may not know the kind.
 /// </summary>
 /// <param name="Node">
 /// The node that reports the finding, or to which it applies; empty if it concerns no single node.
@@ -48,6 +47,7 @@ internal sealed partial record Finding(
     public bool Is(FindingKind kind) => Code == kind.Code;
 }
 
+/// <summary>The value of one placeholder in the text of a finding.</summary>
 [Wire]
 internal readonly partial record struct FindingArgument([Max(100)] string Name, [Max(Finding.MaxValue)] string Value);
 
@@ -74,10 +74,10 @@ internal enum FindingForm
     /// </summary>
     Shared,
 
-    /// <summary>The name of the node and a colon come before it.</summary>
+    /// <summary>The text follows the name of the node and a colon.</summary>
     Clause,
 
-    /// <summary>It follows from the reports of all members, and no node has reported it: "resource down".</summary>
+    /// <summary>The finding is derived from the reports of all members, and its text stands alone, as in "resource down".</summary>
     OfCluster,
 }
 

@@ -3,13 +3,11 @@ using System.Text;
 namespace Ocf.Kernel;
 
 /// <summary>
-/// The declaration of a <see cref="Finding"/>: a static field beside the code that detects it. Nothing else lists it.
-/// Every output of the status shows what an <see cref="IInspected"/> component yields, and the manual's table is
-/// generated from these fields.
+/// The declaration of a <see cref="Finding"/>: a static field beside the code that detects the finding. There is no central list. Every output of the status shows what an <see cref="IInspected"/> component yields, and the manual's table is generated from these fields.
 /// </summary>
-/// <param name="code">Alert rules and scripts name it, so it never changes once it is released.</param>
+/// <param name="code">The stable identifier. Alert rules and scripts use it, so it never changes once it is released.</param>
 /// <param name="wording">
-/// Each <c>{name}</c> stands for an argument. <c>{remedy}</c> stands for the remedy, where the sentence includes that.
+/// The template of the text. Each <c>{name}</c> stands for an argument, and <c>{remedy}</c> for the remedy.
 /// </param>
 /// <param name="remedy">How to fix the problem, or where to look. It may have arguments too.</param>
 internal sealed class FindingKind(string code, string wording, string remedy)
@@ -26,6 +24,7 @@ internal sealed class FindingKind(string code, string wording, string remedy)
     public string[] Parameters =>
         field ??= [.. $"{Wording} {remedy}".Split('{').Skip(1).Select(part => part.Split('}')[0]).Distinct()];
 
+    /// <summary>Creates a finding of this kind, with any passwords in its arguments masked.</summary>
     /// <param name="values">One for each of the <see cref="Parameters"/>, which <c>FindingTests</c> checks.</param>
     public Finding Of(params string[] values)
     {

@@ -71,7 +71,11 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
     {
         var values = new T[Count];
         var count = 0;
-        foreach (var node in this) values[count++] = valueOf(node);
+        foreach (var node in this)
+        {
+            values[count] = valueOf(node);
+            count++;
+        }
         return values;
     }
 
@@ -106,7 +110,7 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
         {
             if (_rest == 0) return false;
             Current = new NodeId((byte)BitOperations.TrailingZeroCount(_rest));
-            _rest &= _rest - 1;
+            _rest &= _rest - 1; // Clears the lowest set bit.
             return true;
         }
     }

@@ -14,7 +14,7 @@ internal static class Secrets
     /// <summary>Stands in place of a secret.</summary>
     public const string Masked = "(a secret)";
 
-    /// <summary>With this ending a parameter names the file that has its value.</summary>
+    /// <summary>A parameter whose name has this suffix gives the file that contains its value.</summary>
     public const string FileSuffix = "@file";
 
     private static readonly string[] Suspects = ["pass", "pwd", "secret", "key", "token", "community", "credential"];
@@ -50,7 +50,7 @@ internal static class Secrets
     public static IEnumerable<string> Within(string text) =>
         Find(text).Select(each => text[each].Trim('\'', '"', '\\')).Where(each => each != "");
 
-    /// <summary>The text without the passwords <see cref="Within"/> it.</summary>
+    /// <summary>Returns the text with each password replaced by the mask.</summary>
     public static string Mask(string text, string mask = Masked)
     {
         var masked = new StringBuilder();
@@ -64,6 +64,7 @@ internal static class Secrets
         return end == 0 ? text : masked.Append(text[end..]).ToString();
     }
 
+    /// <summary>Scans the text word by word, and yields each password that follows a URL scheme or a telling name.</summary>
     private static IEnumerable<Range> Find(string text)
     {
         for (var at = 0; at < text.Length; at++)
@@ -71,13 +72,14 @@ internal static class Secrets
             if (!IsInName(text[at])) continue;
             var start = at;
             while (at < text.Length && IsInName(text[at])) at++;
-            if ((AfterScheme(text, at) ?? AfterName(text, text[start..at], at)) is not { } secret) continue;
+            var found = AfterScheme(text, at) ?? AfterName(text, text[start..at], at);
+            if (found is not { } secret) continue;
             yield return secret;
             at = secret.End.Value - 1;
         }
     }
 
-    /// <summary>As in <c>postgres://user:password@host</c>.</summary>
+    /// <summary>Finds the password in a URL such as <c>postgres://user:password@host</c>, whose scheme ends at the index.</summary>
     private static Range? AfterScheme(string text, int at)
     {
         if (!text.AsSpan(at).StartsWith("://")) return null;
@@ -85,10 +87,11 @@ internal static class Secrets
         var authority = text.AsSpan(start..EndOf(text, start, " \t\n\""));
         var colon = authority.IndexOfAny(':', '/');
         var host = authority.LastIndexOf('@');
-        return colon >= 0 && authority[colon] == ':' && colon + 1 < host ? (start + colon + 1)..(start + host) : null;
+        var hasPassword = colon >= 0 && authority[colon] == ':' && colon + 1 < host;
+        return hasPassword ? (start + colon + 1)..(start + host) : null;
     }
 
-    /// <summary>As in <c>password=x</c>, <c>password = 'x y'</c> and <c>--password x</c>.</summary>
+    /// <summary>Finds the password after a name that ends at the index, as in <c>password=x</c>, <c>password = 'x y'</c> and <c>--password x</c>.</summary>
     private static Range? AfterName(string text, string name, int at)
     {
         if (!IsPassword(name) && !EndsWithAny(name, Abbreviations)) return null;
@@ -105,14 +108,19 @@ internal static class Secrets
         var value = text.AsSpan(start);
         // A text may be masked twice. Skip an existing mask, which contains a space.
         if (gap == 0 || value.StartsWith(Masked)) return null;
+
+        // The offset of the opening quote in the value: 1 if a backslash escapes it, and -1 if there is none.
         var quote = value switch { ['\\', '"', ..] => 1, ['\'' or '"', ..] => 0, _ => -1 };
         var closing = quote < 0 ? -1 : text.IndexOf(value[quote], start + quote + 1);
         var end = closing >= 0 ? closing + 1 : EndOf(text, start + quote + 1, " \t\r\n\"\\");
         return end > start ? start..end : null;
     }
 
-    private static int EndOf(string text, int start, string stops) =>
-        text.AsSpan(start).IndexOfAny(stops) is >= 0 and var length ? start + length : text.Length;
+    private static int EndOf(string text, int start, string stops)
+    {
+        var length = text.AsSpan(start).IndexOfAny(stops);
+        return length >= 0 ? start + length : text.Length;
+    }
 
     private static bool EndsWithAny(string name, string[] endings) =>
         Array.Exists(endings, ending => name.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
@@ -125,7 +133,10 @@ internal static class Secrets
 
     private static bool IsAddress(string text) => text.Split('.') is { Length: 4 } parts && parts.All(IsNumber);
 
-    private static bool IsAmount(string text) =>
-        text.TakeWhile(char.IsAsciiDigit).Count() is > 0 and <= 5 and var digits
-        && text.Length <= digits + 2 && text.Skip(digits).All(char.IsAsciiLetterLower);
+    /// <summary>Whether the text is a number of up to five digits, with a unit of up to two letters, such as <c>500ms</c>.</summary>
+    private static bool IsAmount(string text)
+    {
+        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
+        return digits is > 0 and <= 5 && text.Length <= digits + 2 && text.Skip(digits).All(char.IsAsciiLetterLower);
+    }
 }

@@ -12,7 +12,7 @@ namespace Ocf.Kernel;
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Struct, Inherited = false)]
 public sealed class WireAttribute : Attribute
 {
-    /// <summary>A part of messages and records, which has no number of its own.</summary>
+    /// <summary>Marks a type that only occurs within messages and records, and so has no tag of its own.</summary>
     public WireAttribute()
     {
     }

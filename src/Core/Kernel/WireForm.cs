@@ -13,8 +13,8 @@ public delegate Event WireDecoder(ref WireReader reader);
 /// <param name="Tag">
 /// The number that the encoding begins with: the component's family and the type's number within it.
 /// </param>
-/// <param name="Name">What reports call it.</param>
-/// <param name="Since">The protocol level since which it exists.</param>
+/// <param name="Name">The type's name in reports.</param>
+/// <param name="Since">The protocol level since which the type exists.</param>
 public sealed record WireForm(int Tag, string Name, int Since, WireDecoder Decode)
 {
     /// <summary>How many messages and records a family can have, those included that are no longer used.</summary>

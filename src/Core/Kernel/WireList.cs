@@ -1,6 +1,6 @@
 namespace Ocf.Kernel;
 
-/// <summary>Lists of messages and records, compared by what they hold.</summary>
+/// <summary>Compares the lists in messages and records by their elements.</summary>
 public static class WireList
 {
     public static bool AreEqual<T>(IReadOnlyList<T> left, IReadOnlyList<T> right)

@@ -13,10 +13,18 @@ namespace Ocf.Kernel;
 /// <param name="messages">Reads a nested message; null where nested messages are not allowed.</param>
 public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages = null)
 {
+    // As in Protocol Buffers, the low bits of a field's key give its wire type, and the other bits its number.
+    private const int WireTypeBits = 3;
+    private const uint WireTypeMask = 7;
+
+    // The wire types.
     private const int Varint = 0;
     private const int EightBytes = 1;
     private const int WithLength = 2;
     private const int FourBytes = 5;
+
+    /// <summary>The most bytes of a varint. The last one carries only the 64th bit.</summary>
+    private const int MaxVarintBytes = 10;
 
     private ReadOnlySpan<byte> _rest = bytes;
     private IMessageReader? _messages = messages;
@@ -30,13 +38,15 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// <summary>Read to the end without a fault.</summary>
     public readonly bool IsComplete => !Failed && IsAtEnd;
 
-    /// <summary>The key of the next field: its number and the form of its value; zero at the end.</summary>
+    /// <summary>Reads the key of the next field, which has its number and its wire type. Returns zero at the end.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public uint Key()
     {
         if (_rest.IsEmpty) return 0;
         var key = UInt();
-        if (key is >= 1 << 3 and <= uint.MaxValue) return (uint)key;
+
+        // Field numbers start at 1.
+        if (key is >= 1 << WireTypeBits and <= uint.MaxValue) return (uint)key;
         Fail();
         return 0;
     }
@@ -44,7 +54,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// <summary>Passes over the value of a field that this program does not know.</summary>
     public void Skip(uint key)
     {
-        switch (key & 7)
+        switch (key & WireTypeMask)
         {
             case Varint:
                 UInt();
@@ -64,6 +74,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         }
     }
 
+    /// <summary>Reads a varint: seven bits in each byte, lowest first, with the high bit set in all but the last byte.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong UInt()
     {
@@ -77,10 +88,10 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     {
         ulong value = 0;
         var rest = _rest;
-        for (var i = 0; i < rest.Length && i < 10; i++)
+        for (var i = 0; i < rest.Length && i < MaxVarintBytes; i++)
         {
             var part = rest[i];
-            if (i == 9 && part > 1) break;
+            if (i == MaxVarintBytes - 1 && part > 1) break;
             value |= (ulong)(part & 0x7f) << (7 * i);
             if (part >= 0x80) continue;
             _rest = rest[(i + 1)..];
@@ -170,6 +181,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     }
 
     /// <summary>Restricts reading to the next length-delimited field, until <see cref="Leave"/>.</summary>
+    /// <returns>The bytes after the field, which must be passed to <see cref="Leave"/>.</returns>
     public ReadOnlySpan<byte> Enter()
     {
         var part = Bytes();
@@ -226,19 +238,24 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         _rest = default;
     }
 
+    /// <summary>Counts the elements of the list field whose key has just been read, without consuming any bytes.</summary>
     private int CountElements(uint first, bool numbers)
     {
         var ahead = this;
+        var packedKey = (first & ~WireTypeMask) | WithLength;
+        var elementType = numbers ? Varint : WithLength;
         var count = 0;
         for (var key = first; key != 0; key = ahead.Key())
         {
-            if (numbers && key == (first & ~7u | WithLength))
-                count += ahead.CountNumbers();
-            else
+            if (numbers && key == packedKey)
             {
-                if (key >> 3 == first >> 3 && (key & 7) == (numbers ? Varint : WithLength)) count++;
-                ahead.Skip(key);
+                count += ahead.CountNumbers();
+                continue;
             }
+
+            var isSameField = key >> WireTypeBits == first >> WireTypeBits;
+            if (isSameField && (key & WireTypeMask) == elementType) count++;
+            ahead.Skip(key);
         }
 
         if (ahead.Failed) Fail();

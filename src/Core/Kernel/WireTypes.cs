@@ -6,11 +6,11 @@ public interface IPacked<TSelf>
 {
     ulong Packed { get; }
 
-    /// <summary>False if that number is no such value.</summary>
+    /// <summary>Converts a number back to a value. Returns false if the number is out of range.</summary>
     static abstract bool TryUnpack(ulong packed, out TSelf value);
 }
 
-/// <summary>A type whose fields can stand within a message; generated, see <see cref="WireAttribute"/>.</summary>
+/// <summary>A type that can be embedded in a message. The implementation is generated; see <see cref="WireAttribute"/>.</summary>
 public interface IWirePart<TSelf>
     where TSelf : IWirePart<TSelf>
 {
@@ -20,7 +20,7 @@ public interface IWirePart<TSelf>
     static abstract TSelf Decode(ref WireReader reader);
 }
 
-/// <summary>A type that may be wrong although each of its fields is right.</summary>
+/// <summary>A type with a check of its fields in combination, which runs when it is decoded.</summary>
 public interface IWireChecked
 {
     /// <summary>False makes the whole message unreadable.</summary>

@@ -107,7 +107,9 @@ public sealed class WireWriter(int capacity = 256)
     public WirePart Begin(uint key)
     {
         var start = Length;
-        var place = (int)((key / 8 + 11 * _depth++) % Places);
+        // Hash the field number and the nesting depth to a slot of the prediction table.
+        var place = (int)((key / 8 + 11 * _depth) % Places);
+        _depth++;
         UInt(key);
         var prefix = Length;
         Reserve(1 + _wider[place]);
@@ -137,6 +139,7 @@ public sealed class WireWriter(int capacity = 256)
             return;
         }
 
+        // Each byte of the prefix holds seven bits of the length. Move the body if the prediction was wrong.
         var wider = BitOperations.Log2((uint)length) / 7;
         var body = part.Prefix + 1 + wider;
         if (body != part.Body)
@@ -154,6 +157,7 @@ public sealed class WireWriter(int capacity = 256)
 
     private static string Fitting(string value, int max)
     {
+        // A UTF-16 character takes at most three bytes, so a short text need not be measured.
         if (value.Length * 3L <= max || Encoding.UTF8.GetByteCount(value) <= max) return value;
         var kept = 0;
         var bytes = 0;
@@ -192,5 +196,5 @@ public sealed class WireWriter(int capacity = 256)
 }
 
 /// <summary>The offsets of an open length-delimited field: its start, its length prefix and its body.</summary>
-/// <param name="Place">Where the writer remembers the width of such a length.</param>
+/// <param name="Place">The slot in which the writer predicts the width of this field's length prefix.</param>
 public readonly record struct WirePart(int Start, int Prefix, int Body, int Place);

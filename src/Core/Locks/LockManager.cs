@@ -46,11 +46,17 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
     private readonly LockPurges _purges;
     private readonly LockReport _report;
     private readonly LockLists _lists = new();
+
+    // Messages of a view that this node has not installed yet, or that must wait until its lease is confirmed.
     private readonly List<(NodeId From, LockMessage Message)> _early = [];
     private readonly ComponentContext _node;
     private readonly Tenure _tenure;
+
+    // The state for the current view; null until there is a view whose protocol level has locks.
     private LockTerm? _term;
     private bool _isQuorate;
+
+    // The current view's protocol level has no lock manager.
     private bool _isTooEarly;
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
@@ -105,10 +111,15 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
 
     public IEnumerable<string> Warnings => this.Texts();
 
-    IEnumerable<Finding> IInspected.Findings => Waiting == 0 ? []
-        : !Awaited.IsEmpty ? [AwaitsFencing.Of(string.Join(' ', NamesOf(Awaited)))]
-        : !_tenure.IsValid ? [AwaitsLease.Of()]
-        : [];
+    IEnumerable<Finding> IInspected.Findings
+    {
+        get
+        {
+            if (Waiting == 0) return [];
+            if (!Awaited.IsEmpty) return [AwaitsFencing.Of(string.Join(' ', NamesOf(Awaited)))];
+            return _tenure.IsValid ? [] : [AwaitsLease.Of()];
+        }
+    }
 
     private int Waiting => _locks.All.Count(each => each.Pending is not null);
 
@@ -163,9 +174,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 _clients.Leave(effects);
                 break;
             case QuorumDecided { View.Level: >= FeatureLevel.Locks } decided:
-                _isQuorate = decided.Quorate;
-                _isTooEarly = false;
-                if (decided.View.Id != _term?.View.Id) Begin(input.Now, decided.View, effects);
+                OnQuorumDecided(input.Now, decided, effects);
                 break;
             case QuorumDecided:
                 _isTooEarly = true;
@@ -192,6 +201,13 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 $"{own.Taken.Name}: has {own.Mode}, wants {own.Pending?.Mode}, token {own.Token}");
     }
 
+    private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
+    {
+        _isQuorate = decided.Quorate;
+        _isTooEarly = false;
+        if (decided.View.Id != _term?.View.Id) Begin(now, decided.View, effects);
+    }
+
     private void OnTenure(TenureChange change, Instant now, Effects effects)
     {
         switch (change)
@@ -209,6 +225,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         HandleOwnMessages(effects);
     }
 
+    /// <summary>Handles the requests and decisions that this node has addressed to itself, until none is left.</summary>
     private void HandleOwnMessages(Effects effects)
     {
         while (_term is { } term && _post.TryTakeOwn(out var orders, out var update))
@@ -225,7 +242,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _post.Clear();
         _releases.OnNewView(effects);
         _search.Begin(view.Id, _node.Configuration.Timing.Join);
-        // The others may have granted locks without a node that leaves, or whose lease has ended.
+        // A node that leaves, or whose lease has ended, passes on no values: the others may have granted locks without it.
         var legacy = _clients.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
@@ -251,7 +268,11 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         // A message after a gap in the sequence is dropped unchecked, because it may well be inconsistent.
         if (message is PostedMessage next && !_post.IsNext(from, next)) return;
         if (!Admits(from, message, _term, effects)) return;
-        if (message is PostedMessage posted && !_post.TryAccept(from, posted)) return;
+        if (message is PostedMessage posted)
+        {
+            var isAccepted = _post.TryAccept(from, posted);
+            if (!isAccepted) return;
+        }
         switch (message)
         {
             case LocksWanted when !_tenure.IsConfirmed:
@@ -295,7 +316,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         }
     }
 
-    /// <summary>Checks each message of the present view before its handler runs.</summary>
+    /// <summary>Checks each message of the current view before its handler runs, and reports the sender of a bad one.</summary>
     private bool Admits(NodeId from, LockMessage message, LockTerm term, Effects effects)
     {
         var view = term.View;
@@ -315,12 +336,16 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             DeadlockFound => from == view.Coordinator,
             _ => true,
         };
-        if (!isSound) effects.Reject(from, message);
-        else if (!term.Fits(from, message)
-            || (message is DeadlockFound found && !_pendingRequests.HasIssuedTurn(found.Turn)))
-            effects.Dispute(from, message);
-        else return true;
-        return false;
+        if (!isSound)
+        {
+            effects.Reject(from, message);
+            return false;
+        }
+
+        var isConsistent = term.Fits(from, message)
+            && (message is not DeadlockFound found || _pendingRequests.HasIssuedTurn(found.Turn));
+        if (!isConsistent) effects.Dispute(from, message);
+        return isConsistent;
     }
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 /// This node's lock state for one view. It acts as the master of the names that hash to this node, hands this node's
 /// locks and values to the other masters, and, on the coordinator, searches for deadlocks.
 /// </summary>
-/// <param name="values">What this node knows as the master of names in earlier views.</param>
+/// <param name="values">The lock values that this node knows as the master of names in earlier views.</param>
 internal sealed class LockTerm(
     View view, IReadOnlyList<BroughtValue> values, LockPost post, DelegatedNames delegated, TimeSpan pause)
 {
@@ -15,6 +15,8 @@ internal sealed class LockTerm(
     private LockMaster? _master;
     private LockIntake? _intake;
     private LockHandover? _handover;
+
+    // The members that have asked this master to open.
     private NodeSet _askers;
 
     public View View => view;
@@ -85,6 +87,7 @@ internal sealed class LockTerm(
         _ => true,
     };
 
+    /// <summary>Whether a grant has a token of this view, and delegates no name that this node already has.</summary>
     public bool Fits(LockNews grant) => Master.IsToken(grant.Token) && !delegated.Contains(grant.Delegated);
 
     /// <summary>
@@ -104,8 +107,9 @@ internal sealed class LockTerm(
             case LocksWanted wanted:
                 effects.Send(from, Handover.Part(from, wanted.From, locks));
                 break;
-            case LocksBrought brought when Intake.TryAccept(from, brought, effects):
-                Master.Restore(from, brought, effects);
+            case LocksBrought brought:
+                var isNewPart = Intake.TryAccept(from, brought, effects);
+                if (isNewPart) Master.Restore(from, brought, effects);
                 break;
             case LocksOrdered ordered:
                 Master.Follow(ordered.Last);
@@ -135,6 +139,7 @@ internal sealed class LockTerm(
 
     private IReadOnlyList<LockWait> Waits() => [.. Master.Waits.Take(WaitsTold.MaxWaits)];
 
+    /// <summary>Describes this node's locks for the deadlock search. If not all fit, those that wait or block come first.</summary>
     private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks, Instant now) =>
     [
         .. locks.Where(own => own.Pending is not null || IsOfTransaction(own))

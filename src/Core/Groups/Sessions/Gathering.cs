@@ -31,6 +31,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     /// <summary>The text of the entry of the name. While it is not empty, the entry outlives the members.</summary>
     protected virtual string Value => "";
 
+    /// <summary>Applies one call of a client, and stores the resulting state.</summary>
     /// <param name="isFull">The cluster has no room for another session.</param>
     public void Apply(SessionCall call, bool isFull)
     {
@@ -57,6 +58,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         Save();
     }
 
+    /// <summary>Closes the sessions whose node was lost. Their entries are already removed from the state.</summary>
     public void Lose(IEnumerable<StateEntry> entries)
     {
         Session<TMember>[] lost = [.. entries.Select(Read)];
@@ -75,10 +77,13 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         Save();
     }
 
+    /// <summary>Handles a client's request to open a session.</summary>
     protected abstract void OnJoin(Payload data);
 
+    /// <summary>Handles a request that a client makes in its open session.</summary>
     protected abstract void OnAct(Session<TMember> member, Payload data);
 
+    /// <summary>Handles the cancellation of the member's request with the given number.</summary>
     protected virtual void OnCancel(Session<TMember> member, ulong request)
     {
     }
@@ -104,6 +109,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     /// <summary>Applies the rules to the changed state. Called after each command.</summary>
     protected abstract void Settle();
 
+    /// <summary>Adds a session for the client whose command is being applied.</summary>
     protected Session<TMember> Add(TMember data)
     {
         Invariant.That(Members.Count < SessionLimits.Programs && Members.TrueForAll(each => each.Id < state.Revision));
@@ -128,6 +134,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         Send(state.Caller, new ProgramRefused(reason, why), isLast: true);
 
     /// <param name="delay">Null stops the timer.</param>
+    /// <param name="untilOff">If not empty, the timer ends early once all these nodes are known off.</param>
     protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)
     {
         Invariant.That(delay is not null || untilOff.IsEmpty);
@@ -174,6 +181,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         }
     }
 
+    /// <summary>Applies the rules, then writes the changed sessions and the head to the replicated state.</summary>
     protected void Save()
     {
         Settle();
@@ -186,7 +194,13 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
             state.Put(StateTopic.KeyOf(key, member.Id), "", entry.Pack(), member.IsOpen ? member.Call : null);
         }
 
-        if (Members.Count == 0 && Value == "") state.Remove(key);
-        else if (Head.Pack() is var head && head != state.Find(key)?.Data) state.Put(key, Value, head);
+        if (Members.Count == 0 && Value == "")
+        {
+            state.Remove(key);
+            return;
+        }
+
+        var head = Head.Pack();
+        if (head != state.Find(key)?.Data) state.Put(key, Value, head);
     }
 }

@@ -15,6 +15,7 @@ internal sealed class Session<T>(ulong id, ProgramCall call, T data)
 {
     public ulong Id => id;
 
+    /// <summary>The request that opened the session.</summary>
     public ProgramCall Call => call;
 
     public T Data { get; set; } = data;
@@ -22,6 +23,7 @@ internal sealed class Session<T>(ulong id, ProgramCall call, T data)
     /// <summary>False once the client is gone.</summary>
     public bool IsOpen { get; set; } = true;
 
+    /// <summary>The revision that set the session's timer; zero if no timer runs.</summary>
     public ulong Timer { get; set; }
 
     /// <summary>The values in the session's stored entry; the default if it has no entry.</summary>
@@ -46,6 +48,7 @@ public static class SessionLimits
     /// <summary>The longest timeout.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromDays(1);
 
+    /// <summary>Returns why the name is invalid; null if it is valid.</summary>
     public static string? ObjectionToName(string name) =>
         name == "" || name.Contains(StateTopic.Separator) ? "a name is not empty, and has no '#'" : null;
 }

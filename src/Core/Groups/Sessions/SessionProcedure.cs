@@ -6,6 +6,7 @@ namespace Ocf.Groups;
 /// A procedure of the replicated state that passes each session call to the <c>Gathering</c> of its name. The key of a
 /// name is the prefix followed by that name.
 /// </summary>
+/// <param name="load">Reads the <c>Gathering</c> with the given key from the state.</param>
 /// <param name="accepts">Checks the data of a call that opens a session, or acts in one.</param>
 internal sealed class SessionProcedure<THead, TMember>(
     string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load, Func<SessionCall, bool> accepts)
@@ -26,9 +27,7 @@ internal sealed class SessionProcedure<THead, TMember>(
     {
         Invariant.That(Owns(call.Key) && state.Caller.Life > 0);
         var asked = call.Data.Unpack<SessionCall>();
-        // A name that exists stays usable, or its state value could never be cleared to make room.
-        var isFull = asked.Step == SessionStep.Open && state.Below(prefix).Count() >=
-            SessionLimits.Entries - (state.Find(call.Key) is null ? SessionLimits.Programs : 0);
+        var isFull = asked.Step == SessionStep.Open && IsFullFor(state, call.Key);
         load(state, call.Key).Apply(asked, isFull);
         return new StateResult(StateOutcome.Done, state.Revision);
     }
@@ -38,8 +37,17 @@ internal sealed class SessionProcedure<THead, TMember>(
     internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
         Invariant.That(state.Caller == default);
+        // A session's key is the key of its name, a separator and a number, so this groups the sessions by name.
         foreach (var entries in lost.GroupBy(entry => entry.Key[..entry.Key.IndexOf(StateTopic.Separator)]))
             load(state, entries.Key).Lose(entries);
+    }
+
+    /// <summary>Whether there is no room for another session under the key. New names are refused earlier than existing ones, which must stay usable so that their state value can be cleared to make room.</summary>
+    private bool IsFullFor(StateEditor state, string key)
+    {
+        var entryCount = state.Below(prefix).Count();
+        var reserve = state.Find(key) is null ? SessionLimits.Programs : 0;
+        return entryCount >= SessionLimits.Entries - reserve;
     }
 
     private bool Accepts(SessionCall call) => (call.Step == SessionStep.Open) == (call.Session == 0) && call.Step switch

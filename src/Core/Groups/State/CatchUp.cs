@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>The state of this node includes everything that was committed before that view.</summary>
+/// <summary>This node's state includes everything that was committed before <c>View</c>.</summary>
 /// <param name="HaveJoinersCaughtUp">
 /// Every member that has joined is current too, and what it wrote while it was away has been applied here.
 /// </param>
@@ -23,6 +23,8 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
 {
     private View? _view;
     private bool _isQuorate;
+
+    // The members whose marker has not been applied here yet.
     private NodeSet _joiners;
 
     // The joiners that were outside this node's view. The others have only lacked quorum, and may not know that.
@@ -41,22 +43,26 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
         view.Nodes.MakeRoomIn(ref _joinedIn);
         _joiners &= view.Nodes;
         _returned &= _joiners;
-        foreach (var member in view.Id != _view?.Id && view.Level >= FeatureLevel.CatchUpMarkers ? view.Members : [])
+        if (view.Id != _view?.Id && view.Level >= FeatureLevel.CatchUpMarkers)
         {
-            if (!HasJoined(member, view)) continue;
-            _joiners += member.Node;
-            _joinedIn[member.Node.Index] = view.Id.Packed;
-            if (member.Born == view.Id.Epoch) _returned += member.Node;
+            foreach (var member in view.Members)
+            {
+                if (!HasJoined(member, view)) continue;
+                _joiners += member.Node;
+                _joinedIn[member.Node.Index] = view.Id.Packed;
+                if (member.Born == view.Id.Epoch) _returned += member.Node;
+            }
         }
 
         _view = view;
         _isQuorate = decided.Quorate;
     }
 
+    /// <summary>Stops waiting for a joiner if the applied entry is its marker, which is an empty command.</summary>
     public void OnApplied(LogEntry entry)
     {
-        if (entry is { Caller.Node: var node, Command.Actions.Count: 0 } && _joiners.Contains(node)
-            && entry.At.Term >= _joinedIn[node.Index]) _joiners -= node;
+        if (entry is not { Caller.Node: var node, Command.Actions.Count: 0 }) return;
+        if (_joiners.Contains(node) && entry.At.Term >= _joinedIn[node.Index]) _joiners -= node;
     }
 
     /// <summary>
@@ -64,6 +70,7 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
     /// </summary>
     public void OnReplaced() => _joiners &= NodeSet.Of(self);
 
+    /// <summary>Raises <c>StateCurrent</c> when the state first becomes current in the view, and again whenever the joiners that it reports change. The first time, a joiner also submits its own marker.</summary>
     public void Report(ViewId view, Effects effects)
     {
         if (_reported?.View != view)
@@ -77,7 +84,8 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
             return;
         }
 
-        effects.Raise(_reported = new StateCurrent(view, _joiners.IsEmpty) { CatchingUp = _returned & _joiners });
+        _reported = new StateCurrent(view, _joiners.IsEmpty) { CatchingUp = _returned & _joiners };
+        effects.Raise(_reported);
     }
 
     /// <summary>
@@ -85,9 +93,13 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
     /// view even though it was never away. It cannot tell that from an absence, so it sends a marker, but the others do
     /// not let a failover wait for its slow disk.
     /// </summary>
-    private bool HasJoined(Member member, View view) => member.Born == view.Id.Epoch
-        ? member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation
-        : !_isQuorate && view.BornOf(self) < view.Id.Epoch;
+    private bool HasJoined(Member member, View view)
+    {
+        // Born is the epoch in which the member joined.
+        var isNewInView = member.Born == view.Id.Epoch;
+        if (!isNewInView) return !_isQuorate && view.BornOf(self) < view.Id.Epoch;
+        return member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation;
+    }
 
     /// <summary>
     /// Whether the applied state includes everything committed before the view. A log with an entry of this view has

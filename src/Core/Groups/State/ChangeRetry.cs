@@ -28,7 +28,8 @@ public sealed class ChangeRetry(SessionSequence? idle)
     /// <summary>The result if the client stops now.</summary>
     public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, Revision: 0);
 
-    /// <param name="id">A random number.</param>
+    /// <summary>Handles the answer to <c>OpenClientSession</c>. It has no revision if the cluster has no sessions.</summary>
+    /// <param name="id">A random number, which identifies the new session.</param>
     public void OnOpened(ClientSessionOpened opened, ulong id)
     {
         Invariant.That(NeedsSession && !IsInDoubt); // A new session would not recognise a retry.
@@ -43,11 +44,13 @@ public sealed class ChangeRetry(SessionSequence? idle)
         {
             case null or StateOutcome.Unknown:
                 IsInDoubt = true;
+                // Only a session lets the cluster recognise a retry, so without one the client must give up.
                 return Session is null ? Unknown : null;
             // These outcomes reveal nothing about the earlier attempt.
             case StateOutcome.SessionExpired or StateOutcome.Invalid when IsInDoubt:
                 return Unknown;
             case StateOutcome.SessionExpired or StateOutcome.Unavailable when !IsInDoubt:
+                // No attempt has taken effect, so it is safe to start over in a new session.
                 Session = null;
                 return null;
             case StateOutcome.Unavailable or StateOutcome.Busy:

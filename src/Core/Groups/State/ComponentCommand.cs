@@ -17,15 +17,16 @@ public sealed record ComponentCommand(StateCommand Command, object? Purpose = nu
 
 /// <summary>What became of a <see cref="ComponentCommand"/>.</summary>
 /// <param name="Result">
-/// It may be unknown if this node has fetched the state from another one meanwhile (<see cref="StateCommand.Once"/>).
+/// The outcome. It may be unknown if this node has installed another node's snapshot meanwhile (see <see cref="StateCommand.Once"/>).
 /// </param>
+/// <param name="Seen">The entries under the prefix <c>LooksAt</c> of the request, after the command.</param>
 public sealed record ComponentCommandDone(object Purpose, StateResult Result, IReadOnlyList<StateEntry> Seen) : Event;
 
 /// <summary>
-/// A component has made a command of the request of a client. The client is answered as for a
-/// <see cref="ChangeState"/>.
+/// A command that a component submits on behalf of a client. The client is answered as for a <see cref="ChangeState"/>.
 /// </summary>
 /// <param name="Call">Null if no client waits. The command is then dropped while too many are under way.</param>
+/// <param name="Patience">How long the client waits for the result.</param>
 public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = null, TimeSpan Patience = default) : Event
 {
     /// <summary>The protocol level from which every member can apply the command.</summary>
@@ -35,13 +36,15 @@ public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = nul
 /// <summary>The commands of components of this node that have yet to be applied.</summary>
 internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay requests)
 {
+    // The requests, by the number that their command got when it was submitted.
     private readonly SortedDictionary<ulong, ComponentCommand> _given = [];
 
     public void Submit(ComponentCommand asked, Effects effects)
     {
         var bytes = asked.Command.CountBytes();
         Invariant.That(bytes <= StateLimits.Command, bytes);
-        _given.Add(requests.Give(asked.Command, call: null, effects, asked.OnlyIn), asked);
+        var number = requests.Give(asked.Command, call: null, effects, asked.OnlyIn);
+        _given.Add(number, asked);
     }
 
     /// <summary>A command of this node has been applied.</summary>

@@ -6,14 +6,13 @@ namespace Ocf.Groups;
 /// <summary>The entries that hold operator commands, as of the end of this node's log.</summary>
 /// <param name="Entries">All such entries, in the order of their keys.</param>
 /// <param name="WholeIn">
-/// The view of a <see cref="DecisionsWanted"/>, once this log has everything that preceded that view; else none.
+/// The view named by the last <see cref="DecisionsWanted"/>, once this node's log has all entries that preceded that view. Until then it is <c>ViewId.None</c>.
 /// </param>
 /// <param name="IsAgreed">The entries are committed, so no later leader can undo them.</param>
 public sealed record DecisionsLogged(IReadOnlyList<ClusterEntry> Entries, ViewId WholeIn, bool IsAgreed) : Event;
 
 /// <summary>
-/// The coordinator of that view requests the operator commands. They are reported at once, again when its log is
-/// complete, and again when they are committed.
+/// The coordinator of <c>View</c> requests the operator commands. They are reported at once, again when its log is complete, and again when they are committed.
 /// </summary>
 public sealed record DecisionsWanted(ViewId View) : Event;
 
@@ -29,9 +28,11 @@ public sealed record DecisionsWanted(ViewId View) : Event;
 internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
 {
     private DecisionsLogged _reported = new(Entries: [], ViewId.None, IsAgreed: true);
+
+    // The end of the log at the last call of Report.
     private LogPoint _seen;
 
-    // The position of the last command about these entries, if that was not applied when it was seen.
+    // The position of the last operator command that was not applied yet when the log was read; zero if there was none.
     private ulong _newest;
     private ViewId _wantedIn;
     private bool _isAsked;
@@ -56,9 +57,11 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
         var hasGoneOn = wholeIn != ViewId.None && (wholeIn, isAgreed) != (_reported.WholeIn, _reported.IsAgreed);
         if (isSame && !hasGoneOn && !_isAsked) return;
         _isAsked = false;
-        effects.Raise(_reported = new DecisionsLogged(entries, wholeIn, isAgreed));
+        _reported = new DecisionsLogged(entries, wholeIn, isAgreed);
+        effects.Raise(_reported);
     }
 
+    /// <summary>Whether the log has gained an operator command, or has lost the point scanned last.</summary>
     private bool HasUpdates()
     {
         if (!log.Contains(_seen)) return true;
@@ -68,6 +71,7 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
         return false;
     }
 
+    /// <summary>Returns the applied entries, updated by the operator commands in the log that are not applied yet.</summary>
     private ClusterEntry[] Read()
     {
         Invariant.That(machine.At.Position >= log.Snapshot.At.Position, machine.At.Position, log.Snapshot.At.Position);

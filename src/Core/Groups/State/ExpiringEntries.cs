@@ -18,8 +18,12 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
 
     private readonly SortedDictionary<string, Countdown> _byKey = new(StringComparer.Ordinal);
     private readonly SortedDictionary<(long Due, long Order), Countdown> _byTurn = [];
+
+    // Orders the countdowns that are due at the same time.
     private long _order;
     private ulong _command;
+
+    // When the timer fires; null if none is set.
     private Instant? _wakesAt;
 
     public bool IsStale(ExpiryDue due) => due.At != _wakesAt;
@@ -53,8 +57,10 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
     /// </summary>
     public void Advance(Instant now, Effects effects)
     {
-        if (_byTurn.Count == 0 || requests.Leader is not (var view, _, not null) || requests.IsUnderWay(_command))
-            return;
+        if (_byTurn.Count == 0) return;
+
+        // The third part of Leader is null unless this node is the leader.
+        if (requests.Leader is not (var view, _, not null) || requests.IsUnderWay(_command)) return;
         var next = new Instant(_byTurn.Keys.First().Due);
         if (next <= now)
         {
@@ -70,6 +76,7 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
         }
     }
 
+    /// <summary>Returns a command that records the remaining time of the entries that are due. An action without data removes its entry, because the time is up.</summary>
     private StateCommand CommandAt(Instant now) => StateCommand.Of(
     [
         .. from each in _byTurn.Values.TakeWhile(each => each.Turn.Due <= now.Ticks).Take(StateLimits.Parts)
@@ -78,17 +85,22 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
            select new StateAction(StateActionKind.Age, each.Key, Number: each.Revision, Data: left),
     ]);
 
+    /// <summary>Starts, updates or drops the countdown of a key. The entry is null if it was removed.</summary>
     private void Follow(string key, StateEntry? entry, Instant now)
     {
         if (_byKey.Remove(key, out var known)) _byTurn.Remove(known.Turn);
         if (entry is not { Data.Bytes.IsEmpty: false }) return;
         var owner = machine.OwnerOf(key);
-        if ((owner is null ? entry.Data.Unpack<TimeLeft>().Time : owner.TimerOf(entry)) is not { } left) return;
-        var end = now + left;
+        var timeLeft = owner is null ? entry.Data.Unpack<TimeLeft>().Time : owner.TimerOf(entry);
+        if (timeLeft is not { } remaining) return;
+        var end = now + remaining;
+
+        // A record of the remaining time must not extend the countdown of the same revision.
         if (known?.Revision == entry.Changed && known.End < end) end = known.End;
-        var record = now.Ticks + Math.Clamp((end - now).Ticks / 10, MinBetweenRecords, MaxBetweenRecords);
-        var due = owner is null ? Math.Min(end.Ticks, record) : end.Ticks;
-        var countdown = new Countdown(key, entry.Changed, end, (due, ++_order), IsTimer: owner is not null);
+        var nextRecord = now.Ticks + Math.Clamp((end - now).Ticks / 10, MinBetweenRecords, MaxBetweenRecords);
+        var due = owner is null ? Math.Min(end.Ticks, nextRecord) : end.Ticks;
+        _order++;
+        var countdown = new Countdown(key, entry.Changed, end, (due, _order), IsTimer: owner is not null);
         _byKey.Add(key, countdown);
         _byTurn.Add(countdown.Turn, countdown);
     }
@@ -97,4 +109,5 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
     private sealed record Countdown(string Key, ulong Revision, Instant End, (long Due, long Order) Turn, bool IsTimer);
 }
 
+/// <summary>The leader's timer for the countdown that is due first.</summary>
 internal sealed record ExpiryDue(Instant At) : Alarm;

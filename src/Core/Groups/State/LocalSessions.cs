@@ -33,7 +33,8 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         _calls.Remove(call.Number);
         Invariant.That(call.IsSession || _calls.ContainsKey(call.Session), call.Session);
         if (call.IsSession) UndoUnanswered(call, level, effects);
-        var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
+        var closingStep = ended.HasDied ? SessionStep.Die : SessionStep.Leave;
+        var step = call.IsSession ? closingStep : SessionStep.Cancel;
         Submit(call, step, call.Number, effects);
         if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
@@ -49,12 +50,14 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
             _calls.Remove(open.Number);
             effects.Answer(unseen, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
             Submit(open, SessionStep.Cancel, open.Number, effects);
+            return;
         }
-        else if (_calls.Values.FirstOrDefault(each => each.Undoable?.Call == unseen) is { Undoable: { } call } session)
-        {
-            session.Undoable = null;
-            Submit(call, SessionStep.Cancel, call.Number, effects);
-        }
+
+        // The request is already answered, so at most its session remembers it.
+        var session = _calls.Values.FirstOrDefault(each => each.Undoable?.Call == unseen);
+        if (session?.Undoable is not { } call) return;
+        session.Undoable = null;
+        Submit(call, SessionStep.Cancel, call.Number, effects);
     }
 
     /// <summary>
@@ -149,6 +152,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         }
     }
 
+    /// <summary>Submits a request that opens a session or acts in one, or refuses the request at once.</summary>
     private void Ask(SessionRequest request, bool isAvailable, Effects effects)
     {
         var session = request.Session is { } opened ? Find(request.Call with { Number = opened }) : null;
@@ -224,11 +228,15 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         }
     }
 
+    /// <param name="about">What the step refers to: the number of a request, or the revision of a timer.</param>
     private void Submit(OpenCall call, SessionStep step, ulong about, Effects effects) =>
         requests.Give(CommandOf(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
 
     private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 
+    /// <summary>A session, or an unanswered request that was made in a session.</summary>
+    /// <param name="Number">The number of the call's command.</param>
+    /// <param name="Session">The number of the command that opened the session.</param>
     private sealed record OpenCall(ClientCall Call, string Key, ulong Number, ulong Session, bool CanUndo)
     {
         public bool IsSession => Number == Session;
@@ -236,16 +244,21 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         /// <summary>For a session: its last answered request that can be undone.</summary>
         public OpenCall? Undoable { get; set; }
 
+        /// <summary>The revision that set the session's timer; zero if no timer runs.</summary>
         public ulong Timer { get; set; }
 
+        /// <summary>The nodes that must still be seen off for the timer to end early.</summary>
         public NodeSet UntilOff { get; set; }
 
         public bool IsWithdrawn { get; set; }
 
+        /// <summary>The nodes whose loss the session must report.</summary>
         public NodeSet Watched { get; set; }
 
+        /// <summary>The watched nodes that have been in a view.</summary>
         public NodeSet Seen { get; set; }
 
+        /// <summary>The last view in which the session has reported lost nodes.</summary>
         public ViewId ReportedIn { get; set; }
     }
 }

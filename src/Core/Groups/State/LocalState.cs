@@ -20,6 +20,8 @@ internal sealed class LocalState(ComponentContext node)
     // Changes wait here while a record is being written, so that a flood of them cannot fill the disk's queue.
     private readonly List<ChangeState> _waiting = [];
     private bool _isWriting;
+
+    // The highest protocol level seen so far.
     private int _level;
     private ulong _incarnation;
 
@@ -68,6 +70,7 @@ internal sealed class LocalState(ComponentContext node)
                 Write(effects);
                 return true;
             case LocalStateKept:
+                // The record is durable, so the next batch may be written.
                 _isWriting = false;
                 Write(effects);
                 return true;
@@ -85,17 +88,18 @@ internal sealed class LocalState(ComponentContext node)
         Readers.Restore(snapshot.Head);
     }
 
+    /// <summary>Returns the outcome with which the change must be refused; null if it can be queued.</summary>
     private StateOutcome? Objection(ChangeState change)
     {
         Invariant.That(_waiting.Count <= MaxWaiting, _waiting.Count);
         if (!KeysOf(change).All(IsMeant) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
         if (change.Session is not null && ClientSessions.Objection(change.Once, HasSessions) is { } refused)
             return refused;
-        return _level < FeatureLevel.ReplicatedState ? StateOutcome.Unavailable
-            : _waiting.Count == MaxWaiting ? StateOutcome.Busy
-            : null;
+        if (_level < FeatureLevel.ReplicatedState) return StateOutcome.Unavailable;
+        return _waiting.Count == MaxWaiting ? StateOutcome.Busy : null;
     }
 
+    /// <summary>Applies a batch of the waiting changes, writes the whole state, and then answers the clients.</summary>
     private void Write(Effects effects)
     {
         if (_isWriting || _waiting.Count == 0) return;
@@ -106,7 +110,10 @@ internal sealed class LocalState(ComponentContext node)
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
         _waiting.RemoveRange(0, changes.Count);
         foreach (var change in changes)
-            localEffects.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), localEffects)));
+        {
+            var result = Apply(change.ToCommand(), localEffects);
+            localEffects.Answer(change.Call, new StateChanged(result));
+        }
         Invariant.That(localEffects.Count >= changes.Count, localEffects.Count, changes.Count);
         Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
         var (head, chunks) = Machine.Snapshot();
@@ -123,6 +130,7 @@ internal sealed class LocalState(ComponentContext node)
             effects.Answer(answered.Call, answered.Answer, answered.IsLast);
         }
 
+        // The host delivers this message only once the record is durable.
         effects.Send(node.Self, new LocalStateKept());
         _isWriting = true;
     }
@@ -133,6 +141,7 @@ internal sealed class LocalState(ComponentContext node)
         if (Machine.Recall(command) is { } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
         command = command with { MaxSessions = ClientSessions.InChunk };
+        // The state machine applies only log entries, so wrap the command in one, although there is no log.
         var position = Machine.At.Position + 1;
         var entry =
             new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(node.Self, _incarnation, position), command);

@@ -13,10 +13,16 @@ internal sealed class LogScreen(
     /// <returns>False if the message is dropped.</returns>
     public bool Admits(NodeId from, Message message, Effects effects)
     {
+        // A message of another view needs no check, because its handler ignores it.
         if (member.View is not { } view || ViewOf(message) != view.Id) return true;
-        if (!view.Contains(from) || !IsSound(from, message, view)) effects.Reject(from, message);
-        else if (!Fits(from, message)) effects.Dispute(from, message);
-        else return true;
+        if (!view.Contains(from) || !IsSound(from, message, view))
+        {
+            effects.Reject(from, message);
+            return false;
+        }
+
+        if (Fits(from, message)) return true;
+        effects.Dispute(from, message);
         return false;
     }
 
@@ -46,10 +52,14 @@ internal sealed class LogScreen(
         _ => true,
     };
 
-    private bool IsSound(LogEntry entry, View view) =>
-        CommandRules.Allow(entry.Command, entry.Caller is not null, machine)
-        && (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller
-            || caller.Life == view.IncarnationOf(caller.Node));
+    private bool IsSound(LogEntry entry, View view)
+    {
+        if (!CommandRules.Allow(entry.Command, entry.Caller is not null, machine)) return false;
+        if (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller) return true;
+
+        // A request of this view must come from the incarnation of its node that is in the view.
+        return caller.Life == view.IncarnationOf(caller.Node);
+    }
 
     /// <summary>
     /// Checks that a message is consistent with this node's log and leader. A mismatch need not be the sender's fault:
@@ -67,6 +77,7 @@ internal sealed class LogScreen(
         _ => true,
     };
 
+    /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
     private bool MayLead(NodeId from) => from == (member.Leader ?? from);
 
     /// <summary>Returns false if the entry claims a request of this incarnation that this node has not sent.</summary>

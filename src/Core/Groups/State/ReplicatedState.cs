@@ -50,10 +50,17 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     private readonly CatchUp _catchUp;
     private readonly LogScreen _screen;
     private readonly StateNotifier _notifier;
+
+    // The view in which _requests was last pointed at a leader.
     private ViewId _followedIn;
+
     // The highest protocol level seen. No later view of this node has a lower one.
     private int _level;
+
+    // Set when entries may be held by the clients of lost nodes. The leader then releases those that it can.
     private bool _mayHoldForLost;
+
+    // Quorum is not decided yet, because a witness has still to answer.
     private bool _awaitsWitness;
     private bool _awaitsSnapshot;
 
@@ -145,6 +152,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     /// <summary>The log of this node, for a backup.</summary>
     internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
 
+    /// <summary>The most client sessions that the state keeps; zero if the protocol level has none.</summary>
     private int MaxSessions => _level < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
 
     public bool IsStale(Alarm alarm) => alarm switch
@@ -179,9 +187,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
             case ReplicationDue due when due.View == _member.View?.Id:
                 _member.Leading?.OnDue(due, effects);
                 break;
-            case CommandGiven given when given.View == _member.View?.Id:
-                var caller = new ProgramCall(from, _member.View.IncarnationOf(from), given.Number);
-                _member.Leading?.Propose(caller, given.Previous, given.Command, effects);
+            case CommandGiven forwarded when forwarded.View == _member.View?.Id:
+                OnForwardedCommand(from, forwarded, _member.View, effects);
                 break;
             case NewestWanted wanted when wanted.View == _member.View?.Id:
                 _member.Leading?.OnNewestWanted(from, wanted.Number, effects);
@@ -193,7 +200,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 _member.Leading?.OnChunkWanted(from, wanted, effects);
                 break;
             case SnapshotOffered or PieceGiven:
-                if (_member.OnSnapshot(from, (Message)input.Event, effects)) OnReplaced(effects);
+                OnSnapshotMessage(from, (Message)input.Event, effects);
                 break;
             case LogReport report:
                 _member.OnReport(from, report, effects);
@@ -228,6 +235,18 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         state.Add("may lack something", _member.IsBehind);
         state.Add("requests under way", _requests.Count);
         state.Add("programs that watch or hold", Programs);
+    }
+
+    private void OnForwardedCommand(NodeId from, CommandGiven forwarded, View view, Effects effects)
+    {
+        var caller = new ProgramCall(from, view.IncarnationOf(from), forwarded.Number);
+        _member.Leading?.Propose(caller, forwarded.Previous, forwarded.Command, effects);
+    }
+
+    private void OnSnapshotMessage(NodeId from, Message message, Effects effects)
+    {
+        var isStateReplaced = _member.OnSnapshot(from, message, effects);
+        if (isStateReplaced) OnReplaced(effects);
     }
 
     private void OnNode(Event @event, Effects effects)
@@ -317,12 +336,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
                 Change(command, effects);
                 break;
             case StateQueried(var call, var query):
-                _requests.Read(new(
-                    Key: "",
-                    IsPrefix: false,
-                    IsNewest: true,
-                    IsWatch: false,
-                    After: 0) { Call = call, Query = query }, effects);
+                // A query runs as a linearizable read, whose answer the query produces.
+                var queryRead = new ReadState(Key: "", IsPrefix: false, IsNewest: true, IsWatch: false, After: 0)
+                {
+                    Call = call, Query = query,
+                };
+                _requests.Read(queryRead, effects);
                 break;
             case HoldPermit permit:
                 _holds.Begin(permit, effects);
@@ -356,14 +375,20 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
 
     private void Change(ProgramCommand command, Effects effects)
     {
-        if (_level >= command.Level) _requests.Change(command, MaxSessions, effects);
+        if (_level >= command.Level)
+        {
+            _requests.Change(command, MaxSessions, effects);
+            return;
+        }
+
+        if (command.Call is not { } call) return;
+
         // A node without quorum may not know the level of the cluster yet.
-        else if (command.Call is { } call)
-            effects.Answer(call, _member.View is null
-                ? new StateChanged(new StateResult(StateOutcome.Unavailable, Revision: 0))
-                : new ProgramRefused(
-                    RefusalReason.Invalid,
-                    $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes"));
+        effects.Answer(call, _member.View is null
+            ? new StateChanged(new StateResult(StateOutcome.Unavailable, Revision: 0))
+            : new ProgramRefused(
+                RefusalReason.Invalid,
+                $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes"));
     }
 
     /// <summary>
@@ -372,9 +397,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
     /// </summary>
     private void Advance(Effects effects)
     {
-        if (_member.TrySkipRevisions(_editor, effects)) OnReplaced(effects);
+        var isStateReplaced = _member.TrySkipRevisions(_editor, effects);
+        if (isStateReplaced) OnReplaced(effects);
         var view = _member.View?.Id ?? ViewId.None;
-        if (_member.ActiveLeader is not null != (_requests.Leader is not null) || view != _followedIn)
+        var hasLeader = _member.ActiveLeader is not null;
+        var hadLeader = _requests.Leader is not null;
+        if (hasLeader != hadLeader || view != _followedIn)
         {
             _followedIn = view;
             _requests.Follow(view, _member.ActiveLeader, _member.Leading, effects);
@@ -433,10 +461,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IInspected, IBackl
         effects.Raise(new StateApplied(entry.At, _machine.Digest, IsFetched: false));
     }
 
+    /// <summary>Updates every part after a snapshot has replaced the state.</summary>
     private void OnReplaced(Effects effects)
     {
         Invariant.That(_machine.At == _log.Snapshot.At, _machine.At, _log.Snapshot.At);
-        if (_machine.LastOf(_self) is var last && last.Life == _requests.Incarnation)
+        var last = _machine.LastOf(_self);
+        if (last.Life == _requests.Incarnation)
         {
             _requests.OnReplaced(last.Number, effects);
             _components.OnReplaced(last.Number, effects);

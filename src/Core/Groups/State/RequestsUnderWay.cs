@@ -20,6 +20,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// </summary>
     private const int Window = Link.MaxQueued / 4;
 
+    // The pending commands and reads, by their numbers, which come from one counter.
     private readonly SortedDictionary<ulong, Command> _commands = [];
     private readonly SortedDictionary<ulong, Reading> _reads = [];
     private ulong _last;
@@ -31,7 +32,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <summary>The current incarnation of this node.</summary>
     public ulong Incarnation { get; set; }
 
-    /// <summary>Where commands go; null while the log has no leader.</summary>
+    /// <summary>Where commands go; null while the log has no leader. <c>Here</c> is null unless this node leads.</summary>
     public (ViewId View, NodeId Node, LogLeader? Here)? Leader { get; private set; }
 
     public int Count => _commands.Count + _reads.Count;
@@ -51,6 +52,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         AskNewest(effects);
     }
 
+    /// <summary>Submits a client's change and starts its timeout, or refuses the change.</summary>
     /// <param name="maxSessions">Zero while the protocol level has no client sessions.</param>
     public void Change(ProgramCommand asked, int maxSessions, Effects effects)
     {
@@ -63,6 +65,8 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         }
 
         if (timeout < TimeSpan.Zero || timeout > ChangeState.MaxPatience) outcome = StateOutcome.Invalid;
+
+        // Idempotency keys with the cluster's prefix are reserved for components.
         if (call is not null && ClusterEntry.IsMeant(command.Once)) outcome = StateOutcome.Invalid;
         if (outcome is { } refused)
         {
@@ -82,7 +86,8 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     public void Read(ReadState read, Effects effects)
     {
         Invariant.That(read.IsNewest || read.After > 0, read.After);
-        _reads.Add(++_last, new Reading(read) { From = read.IsNewest ? null : read.After });
+        _last++;
+        _reads.Add(_last, new Reading(read) { From = read.IsNewest ? null : read.After });
         AskNewest(effects);
     }
 
@@ -127,7 +132,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Invariant.That(number <= _last, number, _last);
         if (!_commands.TryGetValue(number, out var command) || command.Call is not { } call) return;
         // Commands are sent in the order of their numbers.
-        Invariant.That(command.IsSent == number <= _lastGiven, command.IsSent, number, _lastGiven);
+        Invariant.That(command.IsSent == (number <= _lastGiven), command.IsSent, number, _lastGiven);
         var outcome = command.IsSent ? StateOutcome.Unknown : StateOutcome.Unavailable;
         effects.Answer(call, new StateChanged(new StateResult(outcome, Revision: 0)));
         // Drop a command that was never sent to a leader, so that it cannot take effect later.
@@ -177,9 +182,14 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         if (command.Actions.Count == 0 || command.CountBytes() > StateLimits.Command) return StateOutcome.Invalid;
         foreach (var action in command.Actions)
-            if (action.Key == "" || action.IsCall != machine.OwnerOf(action.Key) is not null
-                || ClusterEntry.IsDecision(action.Key) || LocalState.IsMeant(action.Key))
-                return StateOutcome.Invalid;
+        {
+            if (action.Key == "") return StateOutcome.Invalid;
+
+            // A key that a procedure owns accepts only calls, and no other key accepts them.
+            var hasOwner = machine.OwnerOf(action.Key) is not null;
+            if (action.IsCall != hasOwner) return StateOutcome.Invalid;
+            if (ClusterEntry.IsDecision(action.Key) || LocalState.IsMeant(action.Key)) return StateOutcome.Invalid;
+        }
         return _commands.Count >= MaxCommands ? StateOutcome.Busy : null;
     }
 

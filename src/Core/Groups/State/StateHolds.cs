@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 internal sealed class StateHolds(
     NodeId self, StateMachine machine, RequestsUnderWay requests, Tenure tenure, Authority authority)
 {
+    // The holds, by the number of the command that requested them.
     private readonly SortedDictionary<ulong, Hold> _holds = [];
 
     // Exclusive requests that wait until this node has a lease.
@@ -20,22 +21,33 @@ internal sealed class StateHolds(
 
     public int Count => _holds.Count + _deferred.Count;
 
+    /// <summary>Requests a permit, by holding an exclusive entry that is a place in the semaphore's queue.</summary>
     public void Begin(HoldPermit permit, Effects effects)
     {
         if (!permit.IsSound)
+        {
             effects.Answer(permit.Call, new HoldTold(HoldState.Ended, Token: 0, StateOutcome.Invalid));
+        }
         else if (QueueOf(permit.Key).Length >= HoldPermit.MaxLine)
+        {
             effects.Answer(permit.Call, new HoldTold(HoldState.Ended, Token: 0, StateOutcome.Full));
+        }
         else
-            Begin(new HoldEntry(
-                permit.Key, permit.Text, IsExclusive: true) { Call = permit.Call, Permits = permit.Limit }, effects);
+        {
+            var hold = new HoldEntry(permit.Key, permit.Text, IsExclusive: true)
+            {
+                Call = permit.Call, Permits = permit.Limit,
+            };
+            Begin(hold, effects);
+        }
     }
 
     public void Begin(HoldEntry hold, Effects effects)
     {
         var command = StateCommand.Of(
             new StateAction(StateActionKind.Hold, hold.Key, hold.Value, hold.IsExclusive));
-        if ((authority.IsLeaving ? StateOutcome.Unavailable : requests.Objection(command)) is { } refused)
+        var refusal = authority.IsLeaving ? StateOutcome.Unavailable : requests.Objection(command);
+        if (refusal is { } refused)
         {
             effects.Answer(hold.Call, new HoldTold(HoldState.Ended, Token: 0, refused));
             return;
@@ -108,6 +120,7 @@ internal sealed class StateHolds(
             Check(change.After, effects);
         }
 
+        // A freed permit changes no entry of the waiters behind it, so they must be checked separately.
         if (!machine.Changes.Any(FreesPermit)) return;
         var waiting = _holds.Where(each => each.Value is { Reported: HoldState.Waiting, Request.Permits: not null });
         foreach (var (number, hold) in waiting.OrderBy(each => each.Value.Key, StringComparer.Ordinal).ToArray())
@@ -135,10 +148,12 @@ internal sealed class StateHolds(
         var afterwards = new List<StateAction>();
         foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
         {
+            // The incarnation is zero if the node is not in the view.
             var incarnation = view.IncarnationOf(node);
             var over =
                 new StateAction(StateActionKind.NodeOver, Node: node, Life: incarnation > 0 ? incarnation - 1 : newest);
-            if (incarnation > oldest || tenure.Fenced.Contains(node) && tenure.IsOverFor(node))
+            var hasRestarted = incarnation > oldest;
+            if (hasRestarted || (tenure.Fenced.Contains(node) && tenure.IsOverFor(node)))
             {
                 actions.Add(over);
             }

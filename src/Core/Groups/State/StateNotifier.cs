@@ -17,7 +17,7 @@ public sealed record MirroredEntriesChanged(
 /// <summary>Notifies the other components of this node of changes to the entries that concern them.</summary>
 internal sealed class StateNotifier(StateMachine machine)
 {
-    // Most commands change no mirrored entry, and the records of a whole batch share one event.
+    // Audit records that are not reported yet. Most commands change no mirrored entry, so the records of a whole batch share one event.
     private readonly List<AuditRecord> _audited = [];
 
     /// <summary>Raises events for what the last command has changed.</summary>
@@ -41,8 +41,12 @@ internal sealed class StateNotifier(StateMachine machine)
 
         List<ClusterEntry>? changed = null;
         for (var i = 0; i < others; i++)
-            if (changes[i] is var (key, _, after, _) && ClusterEntry.IsMeant(key))
-                (changed ??= new(changes.Count)).Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
+        {
+            var (key, _, after, _) = changes[i];
+            if (!ClusterEntry.IsMeant(key)) continue;
+            changed ??= new(changes.Count);
+            changed.Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
+        }
         if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
     }
 

@@ -40,7 +40,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     public void Restore(SnapshotHead head)
     {
         _recent.Clear();
-        _recentAfter = _applied = head.At.Position;
+        _applied = head.At.Position;
+        _recentAfter = _applied;
         _removedEarlier = new(_applied, head.Removals);
         _removed = new(_applied, head.Removals);
     }
@@ -64,9 +65,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         foreach (var watch in _watches.Values)
         {
-            if (!watch.Read.IsPrefix
-                || watch.LastSent >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
-                continue;
+            if (!watch.Read.IsPrefix) continue;
+            var resumableFrom = keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied;
+            if (watch.LastSent >= resumableFrom) continue;
             watch.LastSent = _applied;
             Send(watch.Read, _applied, isWhole: false, entries: [], gone: [], effects);
         }
@@ -91,20 +92,24 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         _removed.Note(change.Parts, change.Revision);
         if (_recent.Count > MaxRecent)
         {
-            (_recentAfter, var forgotten, _, _) = _recent.Dequeue();
-            _removedEarlier.Note(forgotten, _recentAfter);
+            var oldest = _recent.Dequeue();
+            _recentAfter = oldest.Revision;
+            _removedEarlier.Note(oldest.Parts, _recentAfter);
         }
 
         Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
-            if (Send(watch.Read, change, effects))
-                watch.LastSent = change.Revision;
+        {
+            var wasSent = Send(watch.Read, change, effects);
+            if (wasSent) watch.LastSent = change.Revision;
+        }
     }
 
     /// <summary>Brings the watches up to date after a snapshot from another member has replaced the state.</summary>
     public void OnReplaced(SnapshotHead head, Effects effects)
     {
+        // A prefix watch tries to resume from the last applied revision. Zero gives a single key's watch the whole state.
         foreach (var (call, watch) in _watches)
             _behind.Add(call, watch.Read with { After = watch.Read.IsPrefix ? _applied : 0 });
         _watches.Clear();
@@ -134,9 +139,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (CoversTrail(watch)) return false;
         // Each entry's version from before the recent changes is either still current, or was replaced by one of them.
         var replaced = _recent.SelectMany(change => change.Parts).Select(part => part.Before).OfType<StateEntry>();
-        return _removedEarlier.LastUnder(watch.Key) <= watch.After
-            && !machine.Select(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
-                entry.Changed > watch.After && entry.Changed <= _recentAfter && IsMeant(watch, entry.Key));
+        if (_removedEarlier.LastUnder(watch.Key) > watch.After) return false;
+        var hasMissedOlderWrite = machine.Select(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
+            entry.Changed > watch.After && entry.Changed <= _recentAfter && IsMeant(watch, entry.Key));
+        return !hasMissedOlderWrite;
     }
 
     private void ReportAll(ReadState read, Effects effects)
@@ -228,6 +234,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     private static bool CoversTrail(ReadState read) =>
         read.Key.StartsWith(TrailPrefix, StringComparison.Ordinal) || IsMeant(read, TrailPrefix);
 
+    /// <summary>Whether the read covers the key. A prefix covers internal entries only if it is internal itself.</summary>
     private static bool IsMeant(ReadState read, string key) => read.IsPrefix
         ? key.StartsWith(read.Key, StringComparison.Ordinal)
             && (ClusterEntry.IsMeant(read.Key) || !ClusterEntry.IsMeant(key))

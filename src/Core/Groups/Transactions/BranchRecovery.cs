@@ -18,14 +18,24 @@ internal static class BranchRecovery
         var own = TransactionEntries.Commit(asked.Participant, branch: "");
         var orders = new List<BranchOrder>();
         var inDoubt = new SortedSet<string?>(Subordinates.InDoubt(entries), StringComparer.Ordinal);
+
+        // Commit every branch that has a commit entry, unless its transaction still waits for a superior.
         foreach (var entry in entries)
-            if (entry.Key.StartsWith(own, StringComparison.Ordinal)
-                && !inDoubt.Contains(TransactionEntries.TransactionOf(entry.Key[own.Length..], domain)))
-                orders.Add(new BranchOrder(asked.Participant, entry.Key[own.Length..], BranchAction.Commit));
+        {
+            if (!entry.Key.StartsWith(own, StringComparison.Ordinal)) continue;
+            var branch = entry.Key[own.Length..];
+            if (!inDoubt.Contains(TransactionEntries.TransactionOf(branch, domain)))
+                orders.Add(new BranchOrder(asked.Participant, branch, BranchAction.Commit));
+        }
+
+        // Roll back every prepared branch of this cluster that can no longer be committed.
         foreach (var (_, branch, state) in asked.Branches)
-            if (state == BranchState.Prepared && TransactionEntries.TransactionOf(branch, domain) is { } transaction
-                && !keys.Contains(own + branch) && !keys.Contains(TransactionEntries.Open(transaction)))
-                orders.Add(new BranchOrder(asked.Participant, branch, BranchAction.Rollback));
+        {
+            if (state != BranchState.Prepared) continue;
+            if (TransactionEntries.TransactionOf(branch, domain) is not { } transaction) continue;
+            var canStillCommit = keys.Contains(own + branch) || keys.Contains(TransactionEntries.Open(transaction));
+            if (!canStillCommit) orders.Add(new BranchOrder(asked.Participant, branch, BranchAction.Rollback));
+        }
         Invariant.That(orders.All(order => order.Branch != ""));
         // A client asks again until there is nothing left.
         return [.. orders.Take(TransactionLimits.Branches)];

@@ -53,10 +53,14 @@ internal sealed class DoubtfulTransactions
     {
         var doubtful = new SortedDictionary<string, DoubtfulTransaction>(StringComparer.Ordinal);
         foreach (var (key, value) in _entries)
-            if (SubordinateEntry.Read(key, value) is not { } known)
+        {
+            // An entry that is not a subordinate's is the commit entry of a branch.
+            var subordinate = SubordinateEntry.Read(key, value);
+            if (subordinate is null)
                 doubtful[NameIn(key)] = new(NameIn(key), IsPrepared: false, BeganAt(value));
-            else if (known.State == SubordinateState.Prepared)
-                doubtful[known.Name] = new(known.Name, IsPrepared: true, BeganAt(known.Text));
+            else if (subordinate.State == SubordinateState.Prepared)
+                doubtful[subordinate.Name] = new(subordinate.Name, IsPrepared: true, BeganAt(subordinate.Text));
+        }
         return
         [
             .. doubtful.Values.OrderBy(each => each.BeganAt is null)
@@ -71,10 +75,12 @@ internal sealed class DoubtfulTransactions
             : key;
 
     /// <summary>Returns the timestamp with which clients begin a transaction's text; null if there is none.</summary>
-    private static string? BeganAt(string text) =>
-        text.Split(' ')[0] is var word && word.Length == Format.Length && word[^1] == Format[^1]
-            ? word
-            : null;
+    private static string? BeganAt(string text)
+    {
+        var firstWord = text.Split(' ')[0];
+        var isTimestamp = firstWord.Length == Format.Length && firstWord[^1] == Format[^1];
+        return isTimestamp ? firstWord : null;
+    }
 }
 
 /// <summary>An in-doubt transaction, whose outcome a store still waits for.</summary>

@@ -12,13 +12,16 @@ public sealed partial record EntryRecord(
     [Max(StoreLimits.Value)] string Value,
     ulong Version) : Record
 {
+    /// <summary>The estimated bytes that an entry takes beside its key and value.</summary>
+    private const int OverheadBytes = 64;
+
     public override ulong Key => Slot;
 
     public int CountBytes() => CountBytes(Name, Value);
 
     /// <summary>About how many bytes an entry takes on the disk.</summary>
     internal static int CountBytes(string key, string? value) =>
-        64 + Encoding.UTF8.GetByteCount(key) + Encoding.UTF8.GetByteCount(value ?? "");
+        OverheadBytes + Encoding.UTF8.GetByteCount(key) + Encoding.UTF8.GetByteCount(value ?? "");
 }
 
 /// <summary>
@@ -28,7 +31,7 @@ public sealed partial record EntryRecord(
 /// <param name="Slot">The record's key on disk, which is unique among branches.</param>
 /// <param name="Reads">Entries that nobody may change before the branch has ended.</param>
 /// <param name="Version">The version of the values that the branch writes, once it is committed; zero before.</param>
-/// <param name="Once">See <see cref="PrepareBranch"/>.</param>
+/// <param name="Once">The branch's idempotency key, or empty; see <see cref="PrepareBranch"/>.</param>
 [Wire(20, 33), Since(2)]
 public sealed partial record BranchRecord(
     ulong Slot,

@@ -28,7 +28,7 @@ public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string
 /// <summary>Asks the store to prepare a branch of a transaction, which guarantees that it can be committed.</summary>
 /// <param name="Branch">A unique name. Preparing a branch that is already prepared does nothing.</param>
 /// <param name="Reads">What the client has read.</param>
-/// <param name="IsAlone">No other store takes part, so the branch is committed at once.</param>
+/// <param name="IsAlone">No other store takes part, so the branch is committed at once, in one phase.</param>
 /// <param name="Once">
 /// An idempotency key for a branch that is alone: a second branch with the same key changes nothing, and is answered as
 /// done. Empty for none.

@@ -22,6 +22,8 @@ internal sealed class StoreTable
 
     private readonly SortedDictionary<string, EntryRecord> _entries = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, BranchRecord> _prepared = new(StringComparer.Ordinal);
+
+    // The keys that prepared branches have read, with the number of such reads, and the keys that they write.
     private readonly SortedDictionary<string, int> _readers = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _written = new(StringComparer.Ordinal);
     private readonly CommitKeys _keys = new();
@@ -61,7 +63,10 @@ internal sealed class StoreTable
             return new BranchTold(BranchState.Unreachable, "the store cannot tell whether it has committed the branch");
         if (Objection(asked) is { } why) return new BranchTold(BranchState.Refused, why);
         if (asked.Reads.Count + asked.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, Why: "");
-        var version = asked.IsAlone ? ++_lastVersion : 0;
+
+        // A version marks the branch as committed, so only a one-phase commit gets one now.
+        if (asked.IsAlone) _lastVersion++;
+        var version = asked.IsAlone ? _lastVersion : 0;
         string[] reads = [.. asked.Reads.Select(read => read.Key)];
         var branch = new BranchRecord(_lastBranch + 1, asked.Branch, reads, asked.Writes, version, once);
         effects.Write(branch);
@@ -85,7 +90,8 @@ internal sealed class StoreTable
             return;
         }
 
-        branch = branch with { Version = ++_lastVersion };
+        _lastVersion++;
+        branch = branch with { Version = _lastVersion };
         effects.Write(branch);
         CarryOut(branch, effects);
     }
@@ -98,6 +104,8 @@ internal sealed class StoreTable
         if (asked.Writes.DistinctBy(write => write.Key).Count() < asked.Writes.Count)
             return "it writes an entry twice";
         if (_prepared.Count == StoreLimits.Branches) return $"{StoreLimits.Branches} branches are prepared already";
+
+        // Each write takes room twice: in the branch's record and in its entry.
         if (_bytes + 2 * asked.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value)) > StoreLimits.Total)
             return "the store is full";
         foreach (var (key, version) in asked.Reads)
@@ -160,8 +168,10 @@ internal sealed class StoreTable
         Invariant.That(wasPrepared);
         _bytes -= branch.CountBytes();
         foreach (var key in branch.Reads)
-            if (--_readers[key] == 0)
-                _readers.Remove(key);
+        {
+            _readers[key]--;
+            if (_readers[key] == 0) _readers.Remove(key);
+        }
         foreach (var (key, _) in branch.Writes) _written.Remove(key);
         Invariant.That(_bytes >= 0 && (_prepared.Count > 0 || _readers.Count + _written.Count == 0));
     }

@@ -8,11 +8,13 @@ public sealed record SubordinateEntry(SubordinateState State, string Name, strin
     internal string Value => $"{State} {Name} {Text}";
 
     /// <returns>Null if the entry is of another kind, or an administrator has written something else into it.</returns>
-    public static SubordinateEntry? Read(string key, string value) =>
-        key.StartsWith(TransactionEntries.SubordinatePrefix, StringComparison.Ordinal)
-        && value.Split(' ', 3) is [var word, var name, var text] && Enum.TryParse<SubordinateState>(word, out var state)
-            ? new SubordinateEntry(state, name, text)
-            : null;
+    public static SubordinateEntry? Read(string key, string value)
+    {
+        if (!key.StartsWith(TransactionEntries.SubordinatePrefix, StringComparison.Ordinal)) return null;
+        if (value.Split(' ', 3) is not [var stateName, var name, var text]) return null;
+        if (!Enum.TryParse<SubordinateState>(stateName, out var state)) return null;
+        return new SubordinateEntry(state, name, text);
+    }
 }
 
 /// <summary>The state of a subordinate transaction. The names of the members are persisted.</summary>

@@ -43,5 +43,6 @@ public sealed partial record ListSubordinates([Max(TransactionLimits.Participant
 public sealed partial record SubordinatesListed(
     [Max(SubordinatesListed.Most, TransactionLimits.Branch)] IReadOnlyList<string> Branches) : ClientAnswer
 {
+    /// <summary>The most branches in one answer.</summary>
     public const int Most = 5000;
 }

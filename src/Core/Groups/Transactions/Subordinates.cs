@@ -47,12 +47,15 @@ internal static class Subordinates
         var known = entry is null ? null : SubordinateEntry.Read(key, entry.Value);
         var wanted = asked.IsCommit ? SubordinateState.Committed : SubordinateState.RolledBack;
         var meant = asked.IsCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack;
+
+        // The outcome is null if the entry must be changed first.
         TransactionOutcome? outcome = known?.State switch
         {
             _ when done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown) =>
                 TransactionOutcome.Unavailable,
             SubordinateState.Prepared => null,
             var state when asked.IsHeuristic => state == wanted ? meant : TransactionOutcome.Invalid,
+            // Without an entry, the same decision has been carried out before, or the transaction was rolled back.
             null => meant,
             SubordinateState.Contradicted => TransactionOutcome.Mixed,
             _ => null,
@@ -65,14 +68,19 @@ internal static class Subordinates
 
         Invariant.That(entry is not null && known is not null);
         var isPrepared = known.State == SubordinateState.Prepared;
-        var kept = known with { State = asked.IsHeuristic ? wanted : SubordinateState.Contradicted };
-        var own = asked.IsHeuristic || !isPrepared && known.State != wanted
-            ? new StateAction(StateActionKind.Set, key, kept.Value)
+
+        // The entry stays to record an administrator's decision, or that the superior has contradicted that decision.
+        var contradictsAdministrator = !isPrepared && known.State != wanted;
+        var updated = known with { State = asked.IsHeuristic ? wanted : SubordinateState.Contradicted };
+        var entryAction = asked.IsHeuristic || contradictsAdministrator
+            ? new StateAction(StateActionKind.Set, key, updated.Value)
             : new StateAction(StateActionKind.Remove, key);
-        StateAction[] actions = [own, .. isPrepared && !asked.IsCommit ? Revoke(known.Name, done.Seen) : []];
+        var rollsBack = isPrepared && !asked.IsCommit;
+        StateAction[] actions = [entryAction, .. rollsBack ? Revoke(known.Name, done.Seen) : []];
         effects.Raise(Check(asked) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
     }
 
+    /// <summary>Returns the actions that remove a transaction's decision to commit from all its branches.</summary>
     private static IEnumerable<StateAction> Revoke(string name, IReadOnlyList<StateEntry> entries)
     {
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";

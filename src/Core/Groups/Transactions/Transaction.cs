@@ -11,10 +11,15 @@ namespace Ocf.Groups;
 /// <param name="name">The transaction's name in the replicated state.</param>
 internal sealed class Transaction(ulong number, BeginTransaction begun, string name)
 {
+    // The prefix of the names of the transaction's branches; empty until the transaction is open.
     private string _id = "";
+
+    // The revision of the open transaction's entry, on which the decision to commit is conditional.
     private ulong _revision;
     private TransactionOutcome _outcome;
     private IReadOnlyList<BranchReport> _branches = [];
+
+    // The client's report that is not answered yet; null if there is none.
     private ClientCall? _asks;
     private SuperiorBranch? _superior;
 
@@ -43,6 +48,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _id, Orders: []), isLast: false);
     }
 
+    /// <summary>Handles the client's report on its branches, and moves to the next phase.</summary>
     public void OnReport(ReportBranches report, Effects effects)
     {
         var isNamed = report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
@@ -296,12 +302,16 @@ internal enum TransactionPhase
     /// <summary>The transaction's entry is not yet in the replicated state.</summary>
     Beginning,
 
+    /// <summary>The client works in the stores, and has not reported its branches yet.</summary>
     Working,
 
     /// <summary>The only branch is being committed in one phase.</summary>
     Single,
 
+    /// <summary>The client has been told to prepare the branches.</summary>
     Preparing,
+
+    /// <summary>The decision to commit has been submitted to the replicated state.</summary>
     Deciding,
 
     /// <summary>The transaction is decided or abandoned, and only the outcome remains to be carried out.</summary>

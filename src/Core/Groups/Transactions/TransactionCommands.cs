@@ -43,6 +43,8 @@ internal static class TransactionCommands
         }
 
         var group = begun.QuorumOf == "" ? "" : GroupVoting.Prefix + begun.QuorumOf;
+
+        // The open entry's key also serves as the command's idempotency key.
         return new ComponentCommand(new StateCommand(conditions, actions, open, QuorumOf: group), new Decision(number));
     }
 
@@ -77,8 +79,10 @@ internal sealed record Beginning(ulong Number);
 /// <param name="Revision">The revision of the transaction's entry.</param>
 internal sealed record Naming(ulong Number, ulong Revision);
 
+/// <summary>Tags the command that records the decision to commit.</summary>
 internal sealed record Decision(ulong Number);
 
+/// <summary>Tags the command that records a heuristic outcome: a store has ended a branch against the decision.</summary>
 internal sealed record Contradiction(ulong Number);
 
 /// <summary>The timer for a transaction's timeout.</summary>

@@ -17,6 +17,7 @@ public static class TransactionEntries
     /// </summary>
     public const string Domain = Prefix + "domain";
 
+    /// <summary>Transactions that are begun, and not yet decided.</summary>
     public const string OpenPrefix = Prefix + "open/";
 
     /// <summary>Branches that are to be committed.</summary>
@@ -33,7 +34,7 @@ public static class TransactionEntries
 
     private const string BranchPrefix = "ocf-";
 
-    /// <summary>Whether that can be the name of a store.</summary>
+    /// <summary>Whether the text is valid as the name of a store.</summary>
     public static bool IsParticipant(string name) => name != "" && !name.Contains(Separator);
 
     /// <summary>Whether the name has the form of an Ocf branch, of this cluster or another.</summary>

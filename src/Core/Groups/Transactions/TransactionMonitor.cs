@@ -72,35 +72,25 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 Begin(begin, effects);
                 break;
             case ReportBranches report:
-                if (Find(report.Call with { Number = report.Transaction }) is { } reported)
-                    reported.OnReport(report, effects);
-                else
-                    Refuse(report, TransactionOutcome.Invalid, effects);
+                OnReport(report, effects);
                 break;
-            case RecoverBranches recover when Admit(recover, recover.Participant, effects):
-                var finished = TransactionCommands.Finish(recover.Branches, text: "");
-                effects.Raise(new ComponentCommand(finished, recover, TransactionEntries.Prefix));
+            case RecoverBranches recover:
+                OnRecover(recover, effects);
                 break;
-            case DecideSubordinate decide when Admit(decide, decide.Participant, effects):
-                effects.Raise(Subordinates.Check(decide));
+            case DecideSubordinate decide:
+                OnSubordinateRequest(decide, decide.Participant, effects);
                 break;
-            case ListSubordinates list when Admit(list, list.Participant, effects):
-                effects.Raise(Subordinates.Check(list));
+            case ListSubordinates list:
+                OnSubordinateRequest(list, list.Participant, effects);
                 break;
             case ComponentCommandDone done:
                 OnDone(done, effects);
                 break;
-            case TransactionDue due when _transactions.TryGetValue(due.Number, out var late):
-                if (late.Phase == TransactionPhase.Beginning) OnNotHeld(due.Number, effects);
-                else late.OnDue(effects);
+            case TransactionDue due:
+                OnTimeout(due.Number, effects);
                 break;
             case CallEnded ended:
-                foreach (var (number, transaction) in _transactions.ToArray())
-                {
-                    transaction.OnCallEnded(ended.Call, effects);
-                    ForgetIfOver(number, transaction);
-                }
-
+                OnCallEnded(ended.Call, effects);
                 break;
             case ClusterEntriesChanged changed:
                 _doubtful.OnChanged(changed);
@@ -123,12 +113,51 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
             state.Add($"transaction {transaction.Name}", transaction.Phase.ToString());
     }
 
+    private void OnReport(ReportBranches report, Effects effects)
+    {
+        var transaction = Find(report.Call with { Number = report.Transaction });
+        if (transaction is not null) transaction.OnReport(report, effects);
+        else Refuse(report, TransactionOutcome.Invalid, effects);
+    }
+
+    /// <summary>Records the branches that the client has finished, and reads the transaction entries. The client is answered from them once the command is applied.</summary>
+    private void OnRecover(RecoverBranches recover, Effects effects)
+    {
+        if (!Admit(recover, recover.Participant, effects)) return;
+        var finished = TransactionCommands.Finish(recover.Branches, text: "");
+        effects.Raise(new ComponentCommand(finished, recover, TransactionEntries.Prefix));
+    }
+
+    /// <summary>Reads the transaction entries. The request is carried out once they have arrived.</summary>
+    private void OnSubordinateRequest(ClientRequest request, string participant, Effects effects)
+    {
+        if (!Admit(request, participant, effects)) return;
+        effects.Raise(Subordinates.Check(request));
+    }
+
+    private void OnTimeout(ulong number, Effects effects)
+    {
+        if (!_transactions.TryGetValue(number, out var transaction)) return;
+        if (transaction.Phase == TransactionPhase.Beginning) OnNotHeld(number, effects);
+        else transaction.OnDue(effects);
+    }
+
+    private void OnCallEnded(ClientCall call, Effects effects)
+    {
+        foreach (var (number, transaction) in _transactions.ToArray())
+        {
+            transaction.OnCallEnded(call, effects);
+            ForgetIfOver(number, transaction);
+        }
+    }
+
     private Transaction? Find(ClientCall begun) => _transactions.Values.FirstOrDefault(
         each => each.Call.Session == begun.Session && each.Call.Number == begun.Number);
 
     private static void Refuse(ClientRequest asked, TransactionOutcome outcome, Effects effects) =>
         effects.Answer(asked.Call, new TransactionTold(outcome, Id: "", Orders: []));
 
+    /// <summary>Refuses the request if the participant's name is invalid, or this node has no quorum.</summary>
     /// <returns>False if the request is refused.</returns>
     private bool Admit(ClientRequest asked, string participant, Effects effects)
     {
@@ -165,6 +194,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 OnHeld(begun.Number, revision, domain.Value, effects);
                 break;
             case Beginning begun when outcome == StateOutcome.Done:
+                // The domain has no name yet, so this is the cluster's first transaction.
                 var name = string.Create(CultureInfo.InvariantCulture, $"{_incarnation:x}");
                 effects.Raise(TransactionCommands.NameDomain(begun.Number, revision, name));
                 break;

@@ -41,8 +41,7 @@ public sealed class TransactionalStore : IComponent
                 _level = Math.Max(_level, installed.View.Level);
                 break;
             case PrepareBranch early when _level < FeatureLevel.Transactions:
-                var why = "this node has yet to join a cluster whose nodes all have a store";
-                effects.Answer(early.Call, new BranchTold(BranchState.Refused, why));
+                RefuseBelowLevel(early, effects);
                 break;
             case ReadStore read:
                 effects.Answer(read.Call, new StoreTold([.. read.Keys.Select(_table.Read)]));
@@ -58,5 +57,11 @@ public sealed class TransactionalStore : IComponent
                 effects.Answer(list.Call, new BranchesTold([.. _table.Prepared]));
                 break;
         }
+    }
+
+    private static void RefuseBelowLevel(PrepareBranch request, Effects effects)
+    {
+        var why = "this node has yet to join a cluster whose nodes all have a store";
+        effects.Answer(request.Call, new BranchTold(BranchState.Refused, why));
     }
 }

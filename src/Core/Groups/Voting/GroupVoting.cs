@@ -49,9 +49,8 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             case JoinVoting join:
                 OnJoin(join, effects);
                 break;
-            case ProposeVote(var member, var proposal) propose:
-                var act = new VoterAct(proposal, Ballot: null, UnequalVotes(), configuration.MemberNodes);
-                effects.Raise(new SessionRequest(propose.Call, Prefix, member, act.Pack()));
+            case ProposeVote propose:
+                OnPropose(propose, effects);
                 break;
             case CastVote(var member, var ballot) cast:
                 effects.Raise(new SessionRequest(
@@ -60,8 +59,16 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         }
     }
 
+    private void OnPropose(ProposeVote propose, Effects effects)
+    {
+        var (member, proposal) = propose;
+        var action = new VoterAct(proposal, Ballot: null, UnequalVotes(), configuration.MemberNodes);
+        effects.Raise(new SessionRequest(propose.Call, Prefix, member, action.Pack()));
+    }
+
     private void OnJoin(JoinVoting join, Effects effects)
     {
+        // A voting group's quorum rule has the same form as a process group's, so it is resolved as one.
         var named = new JoinGroup(
             join.Group,
             Text: "",
@@ -84,6 +91,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, Session: null, voter));
     }
 
+    /// <summary>Returns the votes of the cluster's members; an empty list if they are all equal.</summary>
     private List<int> UnequalVotes()
     {
         var votes = configuration.MemberNodes.Select(node => configuration.Nodes[node.Index].Votes).ToList();
@@ -94,6 +102,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     private static bool IsLimit(TimeSpan limit) => limit > TimeSpan.Zero && limit <= SessionLimits.Timeout;
 
+    /// <summary>Returns why a request is invalid; null if it is valid.</summary>
     private static string? Objection(ClientRequest request) => request switch
     {
         JoinVoting { Weight: < 0 or > JoinVoting.MaxWeight } => "a weight is from zero to a million",
@@ -112,12 +121,21 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     /// request.
     /// </summary>
     private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
-        ? call.Data.Holds<VoterEntry>(voter => voter is { Vote: null, Message: "", IsTardy: false }
-            && Objection(new JoinVoting(Prefix, Text: "", voter.Weight, Admission: voter.Admission)) is null
-            && (voter.Quorum is not { } quorum || (quorum.Last.IsEmpty && AreVotesOf(quorum.Voters, quorum.Votes)
-                && (quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority))))
-        : call.Data.Holds<VoterAct>(act => AreVotesOf(act.Nodes, act.Votes)
-            && (act.Proposal is null || Objection(new ProposeVote(Member: 0, act.Proposal)) is null));
+        ? call.Data.Holds<VoterEntry>(IsValidJoin)
+        : call.Data.Holds<VoterAct>(IsValidAction);
+
+    private static bool IsValidJoin(VoterEntry voter)
+    {
+        if (voter is not { Vote: null, Message: "", IsTardy: false }) return false;
+        var request = new JoinVoting(Prefix, Text: "", voter.Weight, Admission: voter.Admission);
+        if (Objection(request) is not null) return false;
+        if (voter.Quorum is not { } quorum) return true;
+        if (!quorum.Last.IsEmpty || !AreVotesOf(quorum.Voters, quorum.Votes)) return false;
+        return quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority;
+    }
+
+    private static bool IsValidAction(VoterAct action) => AreVotesOf(action.Nodes, action.Votes)
+        && (action.Proposal is null || Objection(new ProposeVote(Member: 0, action.Proposal)) is null);
 
     private static bool AreVotesOf(NodeSet nodes, IReadOnlyList<int> votes) =>
         votes.Count == 0 || (votes.Count == nodes.Count && votes.All(each => each >= 0));

@@ -13,23 +13,29 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// <summary>Begins the last line of the held entry. A leader without that line never loses a lease.</summary>
     private const string Mark = "\nlease-ms=";
 
+    // The revisions of the lead entry and the renewal entry as last read, and when they were first read.
     private (ulong Lead, ulong Renewal) _seen;
     private TimeSpan _since;
 
+    /// <summary>The key of the exclusive entry that the leader holds.</summary>
     public string LeadKey { get; } = $"elections/{election}";
 
+    /// <summary>The key of the entry that the leader writes to renew its lease.</summary>
     public string RenewalKey { get; } = $"leases/{election}";
 
     public TimeSpan BetweenRenewals => new(length.Ticks / 4);
 
+    /// <summary>How often a candidate reads the two entries and calls <c>Look</c>.</summary>
     public TimeSpan BetweenLooks => new(length.Ticks / 8);
 
     /// <summary>How long a leader may act after it has asked for a renewal. The rest allows for a slow clock.</summary>
     public TimeSpan Validity => new(length.Ticks / 10 * 9);
 
+    /// <summary>Returns the request to hold the lead. Its value is the text, followed by the length of the lease.</summary>
     public HoldEntry Candidacy(string text) => new(
         LeadKey, text + Mark + StateValue.TextOf(length.Ticks / TimeSpan.TicksPerMillisecond), IsExclusive: true);
 
+    /// <summary>Returns the change that renews the lease, on condition that the lead still has this fencing token.</summary>
     public LeaseChange Renewal(ulong token) => new([new(LeadKey, token)], [new(RenewalKey, "")]);
 
     /// <summary>
@@ -50,11 +56,13 @@ public sealed class LeaseTerms(string election, TimeSpan length)
             _seen = (lead, renewal);
             _since = now;
         }
-        return (now - _since).Ticks / TimeSpan.TicksPerMillisecond > MillisecondsOf(leader)
-            ? Removal([new(LeadKey, lead), new(RenewalKey, renewal)])
-            : null;
+
+        var unchangedMilliseconds = (now - _since).Ticks / TimeSpan.TicksPerMillisecond;
+        var hasExpired = unchangedMilliseconds > MillisecondsOf(leader);
+        return hasExpired ? Removal([new(LeadKey, lead), new(RenewalKey, renewal)]) : null;
     }
 
+    /// <summary>Returns the length of the lease that the lead entry states; null if it states none.</summary>
     private static long? MillisecondsOf(string leader) =>
         leader.Split(Mark) is [_, .., var last]
         && long.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)

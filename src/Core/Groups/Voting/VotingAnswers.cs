@@ -13,6 +13,7 @@ public sealed partial record VotersTold(
     [Max(SessionLimits.Text)] string State,
     ulong Last) : ClientAnswer;
 
+/// <summary>One voter of a group, as clients see it.</summary>
 /// <param name="Id">No other voter of any group has the same.</param>
 /// <param name="Text">What the voter says about itself.</param>
 [Wire]
@@ -24,7 +25,7 @@ public readonly partial record struct Voter(
 /// <param name="Phase">Counts from one.</param>
 /// <param name="Proposal">As the votes have amended it so far.</param>
 /// <param name="Votes">The votes of the previous phase.</param>
-/// <param name="Applicant">The client that the proposal is to admit, unless that has ended meanwhile.</param>
+/// <param name="Applicant">The client that the proposal is to admit; absent if that client has ended meanwhile.</param>
 [Wire(24, 20), Since(2)]
 public sealed partial record VoteAsked(
     ulong Number,
@@ -52,6 +53,7 @@ public sealed partial record VoteDecided(
     [Max(SessionLimits.Text)] string State,
     bool LacksQuorum = false) : ClientAnswer;
 
+/// <summary>One voter's vote in a finished phase.</summary>
 [Wire]
 public readonly partial record struct CountedVote(
     Voter Voter, Vote Vote, VoteSource Source, [Max(SessionLimits.Text)] string Message);

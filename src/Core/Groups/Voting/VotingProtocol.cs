@@ -14,8 +14,14 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     // with a group's, because no name begins with the separator.
     private readonly string _ruleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
 
-    public override bool HasQuorum =>
-        NodesOf(Voters.Where(voter => voter.IsOpen)) is { IsEmpty: false } nodes && Quorum?.IsMetBy(nodes) != false;
+    public override bool HasQuorum
+    {
+        get
+        {
+            var nodes = NodesOf(Voters.Where(voter => voter.IsOpen));
+            return !nodes.IsEmpty && Quorum?.IsMetBy(nodes) != false;
+        }
+    }
 
     protected override string Value => Head.State;
 
@@ -27,9 +33,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private IEnumerable<VoterSession> Admitted => Members.Where(member => !member.Data.IsApplicant);
 
+    /// <summary>The admitted members with a weight. Those without one are subscribers, which only learn the results.</summary>
     private IEnumerable<VoterSession> Voters => Admitted.Where(member => member.Data.Weight > 0);
 
-    /// <summary>The voters of the proposal under way. A lost one keeps its weight until the result.</summary>
+    /// <summary>The voters of the proposal under way: those that joined before it, without the one that it would expel. A lost voter keeps its weight until the result.</summary>
     private IEnumerable<VoterSession> Electorate =>
         Voters.Where(voter => Head.Phase > 0 && voter.Id < Head.Number && voter.Id != Head.Proposal?.Expel);
 
@@ -44,6 +51,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
             return;
         }
 
+        // The first voter sets the admission rule, and every later voter inherits it.
         var first = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
         if (voter.Admission is not null && first is not null && voter.Admission != first.Admission)
         {
@@ -55,6 +63,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         var applies = first?.Admission is not null;
         var member = Add(voter with { Quorum = null, Admission = admission, IsApplicant = applies });
         Invariant.That(!Electorate.Contains(member));
+
+        // A new voter is announced to all members. A new subscriber only gets the list of voters itself.
         if (!applies) NotifyVoters(member.Data.Weight > 0 ? Admitted : new[] { member });
     }
 
@@ -81,10 +91,17 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         if (gone.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) NotifyVoters(Admitted);
         while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } next) Consider(next);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
-        // Voters that join during a vote do not count in it, so they must not raise its quorum either.
         if (Members.Count == 0) State.Remove(_ruleKey);
-        else if (Head.Proposal is null && Quorum is { } rule && rule.With(NodesOf(Voters)) is var next && next != rule)
-            State.Put(_ruleKey, "", next.Pack());
+        // Voters that join during a vote do not count in it, so they must not raise its quorum either.
+        else if (Head.Proposal is null) UpdateDynamicQuorum();
+    }
+
+    /// <summary>Stores the nodes that have voters as the basis of dynamic voting, if that changes the rule.</summary>
+    private void UpdateDynamicQuorum()
+    {
+        if (Quorum is not { } rule) return;
+        var updated = rule.With(NodesOf(Voters));
+        if (updated != rule) State.Put(_ruleKey, "", updated.Pack());
     }
 
     private static NodeSet NodesOf(IEnumerable<VoterSession> voters) =>
@@ -121,6 +138,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private void OnProposal(Proposal proposal, VoterAct act)
     {
+        // A proposal brings the cluster's current members and votes, which the quorum rule adopts between votes.
         if (Head.Proposal is null && Quorum?.CountingBy(act.Nodes, act.Votes) is { } next && next != Quorum)
             State.Put(_ruleKey, "", next.Pack());
         var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
@@ -145,6 +163,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         {
             Invariant.That(Head.Phase == 0 && State.Revision > Head.Last);
             Head = Head with { Proposal = proposal, Number = State.Revision, Proposer = State.Caller };
+
+            // A proposal without a time limit is approved at once, without votes.
             if (proposal.Limit is null) Decide(proposal, votes: [], isApproved: true);
             else BeginPhase(proposal, before: []);
         }
@@ -184,6 +204,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         }
     }
 
+    /// <summary>Counts the votes of a finished phase, and then begins another phase or decides the proposal.</summary>
     private void Tally(Proposal proposal)
     {
         Invariant.That(Head.Phase > 0 && !Electorate.Any(IsAwaited));
@@ -197,7 +218,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
                select new CountedVote(ToVoter(voter), voter.Data.Vote ?? byDefault, source, voter.Data.Message),
         ];
         var all = votes.Sum(vote => vote.Voter.Weight);
-        var needed = proposal.NeedsMajority ? all / 2 + 1 : proposal.Needed > 0 ? proposal.Needed : all;
+        var neededWithoutMajority = proposal.Needed > 0 ? proposal.Needed : all;
+        var needed = proposal.NeedsMajority ? all / 2 + 1 : neededWithoutMajority;
         Invariant.That(needed > 0 && needed <= all);
         var isEnough = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= needed;
         var counted = Electorate.Where((_, index) => votes[index].Source != VoteSource.Lost);
@@ -233,6 +255,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     /// </summary>
     private static ProgramRefused RefusalBy(CountedVote[] votes)
     {
+        // Name the first rejecting voter that was not lost, if there is one.
         var (voter, _, source, message) =
             votes.Where(vote => vote.Vote == Vote.Reject).MinBy(vote => vote.Source == VoteSource.Lost);
         Invariant.That(source == VoteSource.Cast || message == "");

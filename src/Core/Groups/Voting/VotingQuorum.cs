@@ -11,6 +11,7 @@ namespace Ocf.Groups;
 /// The votes of each node in <c>Voters</c>, as supplied by the first client or the last proposal; empty if each has one
 /// vote.
 /// </param>
+/// <param name="Own">For the rule <c>Sets</c>, the sets of nodes that each form a quorum; otherwise null.</param>
 /// <param name="Last">
 /// For dynamic voting, the nodes that last had quorum; empty until the group first has quorum.
 /// </param>
@@ -47,13 +48,17 @@ public sealed partial record VotingQuorum(
     {
         if (Own is not null) return Own.Sets.Any(nodes.Contains);
         Invariant.That(Votes.Count == 0 || (Rule == GroupQuorumRule.Majority && Votes.Count == Voters.Count));
+
+        // The margin is the votes of the given nodes minus those of the others. In dynamic voting the first node breaks a tie.
         var lead = 0L;
         var index = 0;
         var hasFirst = default(bool?);
         foreach (var node in Last.IsEmpty ? Voters : Last)
         {
             hasFirst ??= nodes.Contains(node);
-            lead += (nodes.Contains(node) ? 1 : -1) * (Votes.Count == 0 ? 1 : Votes[index++]);
+            var votes = Votes.Count == 0 ? 1 : Votes[index];
+            lead += (nodes.Contains(node) ? 1 : -1) * votes;
+            index++;
         }
 
         return lead > 0 || (lead == 0 && Rule == GroupQuorumRule.LastView && hasFirst == true);

@@ -12,8 +12,8 @@ namespace Ocf.Groups;
 /// Which nodes must have voters for a result, besides the quorum of the cluster. The first client decides. A later one
 /// names the same rule, or none.
 /// </param>
-/// <param name="Voters">See <see cref="JoinGroup"/>.</param>
-/// <param name="Sets">See <see cref="JoinGroup"/>.</param>
+/// <param name="Voters">The nodes that count for the quorum rule, written as for <see cref="JoinGroup"/>.</param>
+/// <param name="Sets">The sets of nodes that each form a quorum, written as for <see cref="JoinGroup"/>.</param>
 /// <param name="Admission">
 /// The admission rule, which the first voter sets. A later voter names the same rule or none, and is answered once the
 /// voters have decided whether to admit it. The rule does not apply to subscribers.

@@ -52,7 +52,7 @@ internal sealed class DelegatedNames
         _byName.Add(name, _order.AddLast((name, token)));
     }
 
-    /// <returns>False if this delegation is over.</returns>
+    /// <summary>Whether the name is still delegated, by the grant with this token.</summary>
     public bool IsInForce(string name, ulong token) => _byName.TryGetValue(name, out var at) && at.Value.Token == token;
 
     /// <returns>The token of the delegation.</returns>

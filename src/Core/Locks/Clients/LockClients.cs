@@ -23,6 +23,7 @@ internal sealed class LockClients(
 
     public void OnRequest(LockRequest request, Instant now, Effects effects)
     {
+
         // Each handler returns the last answer to the request, or null if the request goes on.
         var response = request switch
         {
@@ -84,6 +85,7 @@ internal sealed class LockClients(
         return null;
     }
 
+    /// <summary>Makes the client the holder of an orphan lock that has the requested range and mode.</summary>
     private LockTold? Adopt(TakeLock take, string key, OwnLock? parent, Effects effects)
     {
         var orphans = Array.FindAll(locks.Of(key), each => each.IsOrphan && each.Taken.Range == take.Range);
@@ -101,6 +103,7 @@ internal sealed class LockClients(
         return null;
     }
 
+    /// <summary>Opens a lockspace, by requesting a Null lock on its key whose value holds the lockspace's rules.</summary>
     private LockTold? Open(OpenLockspace open, Instant now, Effects effects)
     {
         var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, context.Configuration) : null;
@@ -126,6 +129,8 @@ internal sealed class LockClients(
         if (LockRules.FaultOf(convert, own, held) is { } fault)
             return own.ToAnswer(LockOutcome.Invalid) with { Why = fault };
         var flags = (LockFlags)convert.Flags;
+
+        // In a fair lockspace, a conversion to a stronger mode queues behind the others.
         if (own.Terms.IsFair && !convert.Mode.IsWithin(held)) flags |= LockFlags.QueueConversion;
         Invariant.That(!own.IsSpace && own.Parent?.IsOver != true);
         locks.Bind(convert.Call, own);
@@ -148,7 +153,8 @@ internal sealed class LockClients(
         if (release.Scope == ReleaseScope.Alone && (own.HasChildren || own.Pending is not null))
             return own.ToAnswer(own.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
         Invariant.That(release.Scope <= ReleaseScope.Children && !own.IsOrphan);
-        foreach (var each in release.Scope is ReleaseScope.Alone or ReleaseScope.All ? [own] : own.CopyChildren())
+        var includesSelf = release.Scope is ReleaseScope.Alone or ReleaseScope.All;
+        foreach (var each in includesSelf ? [own] : own.CopyChildren())
             requests.Drop(each, isClean: !each.IsOrphan, effects);
         return LockTold.Of(LockOutcome.Done);
     }
@@ -163,7 +169,8 @@ internal sealed class LockClients(
         foreach (var child in own.CopyChildren()) Close(child, ended, effects);
         var isMeant = own.Taken.Call == ended.Call;
         requests.Detach(own, isMeant || ended.HasDied ? null : LockOutcome.Released, effects);
-        if (own.HasChildren || own is { IsPersistent: true, Mode: not null } && (ended.HasDied || !isMeant))
+        var persists = own is { IsPersistent: true, Mode: not null } && (ended.HasDied || !isMeant);
+        if (own.HasChildren || persists)
             requests.Withdraw(own, LockOutcome.Cancelled, effects);
         else
             requests.Drop(own, isClean: !ended.HasDied, effects);

@@ -8,9 +8,10 @@ namespace Ocf.Locks;
 /// The state that this node sends to each master of a new view, on request, so that the master can rebuild its table:
 /// the locks of local clients, and the values that this node knows as the previous master of a name.
 /// </summary>
-/// <param name="values">What this node knows as a former master.</param>
+/// <param name="values">The lock values that this node knows from an earlier view, in which it was their master.</param>
 internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values)
 {
+    // By the master's node index; null until that master has asked.
     private readonly HandoverSnapshot?[] _snapshots = new HandoverSnapshot?[view.Nodes.IndexLimit];
 
     /// <summary>The values that no master has fetched. They are kept for the masters of the next view.</summary>
@@ -20,13 +21,15 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         .. _snapshots.OfType<HandoverSnapshot>().SelectMany(luggage => luggage.Left),
     ];
 
+    /// <summary>Returns the next message for a master, starting at the item with the given index.</summary>
     /// <param name="locks">All locks of clients on this node.</param>
     public LocksBrought Part(NodeId master, int from, OwnLocks locks)
     {
         Invariant.That(view.Contains(master));
-        var luggage = _snapshots[master.Index] ??= new HandoverSnapshot(
+        var luggage = _snapshots[master.Index] ?? new HandoverSnapshot(
             [.. locks.All.Where(each => each.Mode is not null && each.Master == master)],
             [.. values.Where(value => LockPlace.MasterOf(value.Name, view) == master)]);
+        _snapshots[master.Index] = luggage;
         return luggage.Part(view.Id, from, locks.LastSpoilt);
     }
 
@@ -42,6 +45,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         /// <summary>The approximate size of a lock in bytes, without its texts.</summary>
         private const int Overhead = 24;
 
+        // Items are numbered with the locks first, and the values after them.
         private int _sent;
 
         public IEnumerable<BroughtValue> Left => values.Skip(Math.Max(0, _sent - locks.Length));

@@ -20,7 +20,8 @@ internal sealed class LockLists
 
     public void Begin(ListLocks asked, Effects effects)
     {
-        var question = new Question(++_last, asked);
+        _last++;
+        var question = new Question(_last, asked);
         _open.Add(_last, question);
         if (_view is not null && _open.Count <= Window) question.Ask(_view, effects);
     }
@@ -65,15 +66,20 @@ internal sealed class LockLists
     public void OnAnswer(NodeId from, LockListTold response, IReadOnlyList<string> awaited, Effects effects)
     {
         Invariant.That(response.Number <= _last);
-        if (!_open.TryGetValue(response.Number, out var question) || !question.Add(from, response.Locks)) return;
+        if (!_open.TryGetValue(response.Number, out var question)) return;
+        var isComplete = question.Add(from, response.Locks);
+        if (!isComplete) return;
         Invariant.That(response.View == _view?.Id);
         _open.Remove(response.Number);
+
+        // Another query has moved into the window.
         if (_view is not null) _open.Values.ElementAtOrDefault(Window - 1)?.Ask(_view, effects);
         if (question.IsWithdrawn) return;
         var (locks, isMore) = question.Result();
         effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, awaited));
     }
 
+    /// <summary>Whether a member's answer is plausible: its query is closed, or still waits for that member.</summary>
     public bool Expects(NodeId from, LockListTold response) =>
         response.Number <= _last && (!_open.TryGetValue(response.Number, out var question) || question.Awaits(from));
 
@@ -124,6 +130,7 @@ internal sealed class LockLists
         {
             Invariant.That(!IsUnderWay && !IsWithdrawn);
             var locks = new List<LockSeen>();
+            // Each group holds the locks of one name.
             foreach (var name in _found.GroupBy(each => each.Key).OrderBy(each => each.Key, StringComparer.Ordinal))
             {
                 var isBeyond = _upTo is not null && IsAfter(name.Key, _upTo);

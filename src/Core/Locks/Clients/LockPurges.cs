@@ -13,6 +13,7 @@ internal sealed class LockPurges(
     private readonly List<Purge> _open = [];
     private ulong _last;
 
+    /// <summary>Validates a client's request, and sends it to the member that it names, or else to all.</summary>
     public void Begin(PurgeLocks asked, View? view, Effects effects)
     {
         var parent = locks.TakenBy(asked, asked.Parent) is { Mode: not null } granted ? granted : null;
@@ -30,8 +31,9 @@ internal sealed class LockPurges(
         else
         {
             Invariant.That(_open.Count < MaxOpen && (nodes - view.Nodes).IsEmpty);
-            _open.Add(new Purge(++_last, asked.Call) { Missing = nodes });
-            effects.Send(nodes, new PurgeWanted(view.Id, _last, key, asked.Name == "", asked.Text));
+            _last++;
+            _open.Add(new Purge(_last, asked.Call) { Missing = nodes });
+            effects.Send(nodes, new PurgeWanted(view.Id, _last, key, IsOnlyBelow: asked.Name == "", asked.Text));
         }
     }
 
@@ -45,13 +47,14 @@ internal sealed class LockPurges(
         _open.Clear();
     }
 
+    /// <summary>Releases the orphans of this node that a member's request selects. A text selects only the locks that were taken with that text.</summary>
     public void OnWanted(NodeId from, PurgeWanted wanted, Effects effects)
     {
         OwnLock[] orphans =
         [
             .. from own in locks.All
                where own.IsOrphan && (wanted.Text == "" || own.Taken.Text == wanted.Text)
-               where LockKey.IsBelow(own.Key, wanted.Key) || own.Key == wanted.Key && !wanted.IsOnlyBelow
+               where LockKey.IsBelow(own.Key, wanted.Key) || (own.Key == wanted.Key && !wanted.IsOnlyBelow)
                select own,
         ];
         foreach (var orphan in orphans) requests.Drop(orphan, isClean: false, effects);
@@ -75,8 +78,10 @@ internal sealed class LockPurges(
 
     private sealed record Purge(ulong Number, ClientCall Call)
     {
+        /// <summary>The members that have not answered yet.</summary>
         public NodeSet Missing { get; set; }
 
+        /// <summary>How many locks the members have released so far.</summary>
         public int Count { get; set; }
     }
 }

@@ -39,12 +39,15 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
         return [.. meant.Take(ListLocks.MaxLocks).Select(own => Describe(own, now))];
     }
 
-    private static bool IsMeant(OwnLock own, LockFilter filter) =>
-        own.IsSpace == (filter.Selection == LockSelection.Spaces)
-        && (filter.Selection != LockSelection.Contended || own.Pending is not null || own.Blocked is not null)
-        && (filter.Name == "" || filter.Name == own.Taken.Name)
-        && (filter.Space is null || filter.Space == LockKey.Split(own.Key).Space)
-        && LockRange.Compete(filter.Range, own.Taken.Range);
+    private static bool IsMeant(OwnLock own, LockFilter filter)
+    {
+        if (own.IsSpace != (filter.Selection == LockSelection.Spaces)) return false;
+        var isContended = own.Pending is not null || own.Blocked is not null;
+        if (filter.Selection == LockSelection.Contended && !isContended) return false;
+        if (filter.Name != "" && filter.Name != own.Taken.Name) return false;
+        if (filter.Space is not null && filter.Space != LockKey.Split(own.Key).Space) return false;
+        return LockRange.Compete(filter.Range, own.Taken.Range);
+    }
 
     private LockSeen Describe(OwnLock own, Instant now) => new(
         own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Pending?.Mode, own.Token,

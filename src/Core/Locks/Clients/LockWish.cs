@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>A client's pending request to acquire or convert a lock.</summary>
-/// <param name="Timeout">See <see cref="TakeLock.Patience"/>.</param>
+/// <param name="Timeout">How long the request may wait. Zero makes it a try-lock, and a negative value waits forever.</param>
 /// <param name="Value">The new lock value that the request writes; null to leave it unchanged.</param>
 internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant Since)
 {
@@ -36,6 +36,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
 
     public bool ChangesValue => Value is not null || Flags.HasAny(LockFlags.InvalidateValue);
 
+    /// <summary>Whether the held mode was lowered while this conversion waited.</summary>
     public bool WasDemoted { get; set; }
 
     /// <summary>
@@ -51,11 +52,14 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     {
         if (Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience) return null;
         if (IsTry) return Since + TriesFor;
-        return Since + Timeout + (IsSent && _paused < Grace ? _paused : Grace);
+        var extension = IsSent && _paused < Grace ? _paused : Grace;
+        return Since + Timeout + extension;
     }
 
+    /// <summary>Records that no master has the request any more.</summary>
     public void Pause(Instant now) => _pausedSince ??= now;
 
+    /// <summary>Records that the request is being sent to a master.</summary>
     public void Resume(Instant now)
     {
         Invariant.That(_pausedSince is not null && Withdrawn is null);

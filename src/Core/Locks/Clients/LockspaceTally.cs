@@ -8,8 +8,10 @@ internal sealed class LockspaceTally(string name)
 {
     public string Name => name;
 
+    /// <summary>All counted locks, including those that stand for an open lockspace.</summary>
     public int Entries { get; private set; }
 
+    /// <summary>How many times clients have the lockspace open.</summary>
     public int Clients { get; private set; }
 
     public int Granted { get; private set; }

@@ -9,6 +9,7 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class MasterSearch
 {
+    /// <summary>The largest exponent by which the retry interval grows.</summary>
     private const int MaxBackoff = 4;
 
     private ViewId _view;
@@ -33,6 +34,8 @@ internal sealed class MasterSearch
     {
         Invariant.That(!_open.Contains(master));
         if (_wanted.Contains(master)) return;
+
+        // Start the retry timer, unless it already runs for another master.
         if ((_wanted - _open).IsEmpty) effects.After(_pause, new MastersDue(_view, Attempt: 1));
         _wanted += master;
         effects.Send(master, new MasterWanted(_view));

@@ -4,7 +4,7 @@ namespace Ocf.Locks;
 
 /// <summary>A lock that a client on this node holds, waits for, or has left as an orphan.</summary>
 /// <param name="number">Identifies the lock within this incarnation of the node.</param>
-/// <param name="key">See <see cref="LockKey"/>.</param>
+/// <param name="key">The lock's full name, with its lockspace and parents; see <see cref="LockKey"/>.</param>
 internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant since)
 {
     private SortedDictionary<ulong, OwnLock>? _children;
@@ -13,7 +13,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
 
     public string Key => key;
 
-    /// <summary>When it was first asked for.</summary>
+    /// <summary>When the lock was first requested.</summary>
     public Instant Since => since;
 
     /// <summary>The request that acquired or adopted the lock, and that lasts as long as the client holds it.</summary>
@@ -54,12 +54,13 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>The flags of the request that was granted last.</summary>
     public LockFlags Flags { get; private set; }
 
+    /// <summary>The fencing token of the last grant.</summary>
     public ulong Token { get; private set; }
 
     /// <summary>The value that the lock was granted with, or has written since.</summary>
     public LockValue Value { get; private set; } = LockValue.None;
 
-    /// <summary>The newest value, while the lock is one of the <see cref="Witnesses"/>; else null.</summary>
+    /// <summary>The newest value, while the master uses this lock to keep a copy of it (<see cref="Witnesses"/>); otherwise null.</summary>
     public LockValue? Witnessed { get; set; }
 
     /// <summary>The newest value; null if a writer may have changed the value unseen.</summary>
@@ -86,18 +87,25 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         Invariant.That(parent is null or { Mode: not null, IsOrphan: false });
         Parent?._children?.Remove(number);
         Parent = parent;
-        if (parent is not null) (parent._children ??= []).Add(number, this);
+        if (parent is null) return;
+        parent._children ??= [];
+        parent._children.Add(number, this);
     }
 
     public LockTold ToAnswer(LockOutcome outcome) => new(outcome, Mode ?? LockMode.Null, Token, Value);
 
+    /// <summary>Applies the master's grant of the pending request.</summary>
     public void Grant(LockNews update)
     {
         Invariant.That(update.Token > Token && Pending is not null);
-        (Mode, Token, Value, Flags, Blocked) = (update.Mode, update.Token, update.Value, Pending.Flags, null);
+        Mode = update.Mode;
+        Token = update.Token;
+        Value = update.Value;
+        Flags = Pending.Flags;
+        Blocked = null;
         Invariant.That(update.Mode == Pending.Mode || update.Mode == Pending.Flags.AlternativeTo(Pending.Mode));
         Witnessed = update.IsWitness ? update.Value : null;
-        // The value is older than the lockspace, which may have existed with other masters in between.
+        // A value that is older than the lockspace is stale, because the lockspace may have had other masters in between.
         if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
     }
 
@@ -124,6 +132,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         else Demote(LockModes.Common(LockModes.Common(mode, request.Mode), request.Flags.AlternativeTo(request.Mode)));
     }
 
+    /// <summary>Sets a field that the tally depends on: the lock is subtracted before the change, and added after it.</summary>
     private void Recount<T>(ref T counted, T value)
     {
         Tally?.Count(this, sign: -1);

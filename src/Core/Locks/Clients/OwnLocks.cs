@@ -24,7 +24,7 @@ internal sealed class OwnLocks
     /// <summary>All locks, in the order in which they were requested.</summary>
     public IEnumerable<OwnLock> All => _locks.Values;
 
-    /// <summary>See <see cref="LocksBrought.LastSpoilt"/>.</summary>
+    /// <summary>The highest number of a lock that was passed to <see cref="Spoil"/>. It is reported to new masters as <see cref="LocksBrought.LastSpoilt"/>.</summary>
     public ulong LastSpoilt { get; private set; }
 
     public OwnLock? Find(ulong number) => _locks.GetValueOrDefault(number);
@@ -41,13 +41,20 @@ internal sealed class OwnLocks
     /// <summary>Returns the locks with a greater key, in key order.</summary>
     public IEnumerable<OwnLock> After(string key) => Between((key, ulong.MaxValue), (null, 0));
 
-    public bool HasRoomFor(string key) => Count < LockLimits.OnName || Count < LockLimits.OnNode
-        && _byKey.GetViewBetween((key, 0), (key, ulong.MaxValue)).Count < LockLimits.OnName;
+    /// <summary>Whether another lock stays within the limits for this node and for one name.</summary>
+    public bool HasRoomFor(string key)
+    {
+        // With so few locks in all, there is no need to count those of the name.
+        if (Count < LockLimits.OnName) return true;
+        return Count < LockLimits.OnNode
+            && _byKey.GetViewBetween((key, 0), (key, ulong.MaxValue)).Count < LockLimits.OnName;
+    }
 
     public OwnLock Add(string key, TakeLock taken, OwnLock? parent, Instant now)
     {
         Invariant.That(Count < LockLimits.OnNode && (parent is null || LockKey.IsBelow(key, parent.Stem)));
-        var own = new OwnLock(++_last, key, taken, now) { Tally = parent?.Tally ?? TallyOf(key) };
+        _last++;
+        var own = new OwnLock(_last, key, taken, now) { Tally = parent?.Tally ?? TallyOf(key) };
         own.MoveBelow(parent);
         _locks.Add(own.Number, own);
         _byKey.Add((key, own.Number));
@@ -57,10 +64,12 @@ internal sealed class OwnLocks
 
     public void Remove(OwnLock own)
     {
-        var isKnown = _locks.Remove(own.Number) && _byKey.Remove((own.Key, own.Number));
-        Invariant.That(isKnown && own is { IsOrphan: true, HasChildren: false });
+        var wasRemoved = _locks.Remove(own.Number) && _byKey.Remove((own.Key, own.Number));
+        Invariant.That(wasRemoved && own is { IsOrphan: true, HasChildren: false });
         own.MoveBelow(parent: null);
         own.IsOver = true;
+
+        // A named lockspace's tally goes with its last lock.
         if (own.Tally is { Entries: 1, Name: not "" } last) _spaces.Remove(last.Name);
         own.Tally = null;
     }
@@ -90,7 +99,10 @@ internal sealed class OwnLocks
     {
         if (LockKey.IsBelow(key, stem: "")) return _defaultSpace;
         var name = LockKey.Split(key).Space;
-        return _spaces.TryGetValue(name, out var known) ? known : _spaces[name] = new LockspaceTally(name);
+        if (_spaces.TryGetValue(name, out var known)) return known;
+        var tally = new LockspaceTally(name);
+        _spaces[name] = tally;
+        return tally;
     }
 
     private IEnumerable<OwnLock> Between((string?, ulong) first, (string?, ulong) last) =>

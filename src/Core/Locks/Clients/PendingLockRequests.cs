@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Sends the pending lock requests ("wishes") of this node's clients to the masters, and delivers the masters'
+/// Sends the pending lock requests of this node's clients to the masters, and delivers the masters'
 /// decisions to the clients (paper 4.5). After a view change, unanswered requests are sent again to the new masters.
 /// </summary>
 /// <param name="timeout">How long a try-lock waits for its master.</param>
@@ -26,8 +26,13 @@ internal sealed class PendingLockRequests(
     public void Want(OwnLock own, LockWish request, Effects effects)
     {
         Invariant.That(own is { Pending: null, IsOrphan: false });
-        (own.Pending, request.Turn, request.TriesFor) = (request, ++_turn, timeout);
+        _turn++;
+        own.Pending = request;
+        request.Turn = _turn;
+        request.TriesFor = timeout;
         if (_view is not null) own.Master ??= LockPlace.MasterOf(own.Key, _view);
+
+        // A lock with an owner belongs to a transaction, which may deadlock.
         if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
         SendToMaster(own, request.Since, effects);
     }
@@ -165,6 +170,8 @@ internal sealed class PendingLockRequests(
     public void SendWaiting(IEnumerable<OwnLock> some, Instant now, Effects effects)
     {
         var waiting = some.Where(own => own.Pending is { IsSent: false });
+
+        // Conversions go first, and then new locks, each in the order of their requests.
         foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Pending?.Turn)))
             SendToMaster(own, now, effects);
     }
@@ -189,15 +196,12 @@ internal sealed class PendingLockRequests(
         if (own.Master != master || delegated.Contains(own.Key)) return false;
         return (update.Outcome, own.Pending) switch
         {
+            // Wanted: the lock blocks another request. Appointed, Dismissed: it starts or stops keeping a copy of the value.
             (LockOutcome.Wanted, _) => own.Mode is not null,
             (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
             (_, null or { IsSent: false }) => false,
-            (LockOutcome.Granted, var request) => update.Token > own.Token
-                && (update.Delegated == "" || update.Delegated == own.Key)
-                && (update.Mode == request.Mode || update.Mode == request.Flags.AlternativeTo(request.Mode))
-                && (!update.IsWitness || (own.Taken.Range is null && update.Mode <= LockMode.ConcurrentRead))
-                && (!own.IsSpace || new SpaceTerms(update.Value.Content).IsPlausible),
+            (LockOutcome.Granted, var request) => IsValidGrant(own, request, update),
             (LockOutcome.Demoted, var request) => request.Flags.HasAny(LockFlags.DemoteOnDeadlock),
             (LockOutcome.Cancelled, var request) => request.Withdrawn is not null,
             (LockOutcome.Busy, var request) => request is { IsTry: true, IsBinding: false },
@@ -205,6 +209,17 @@ internal sealed class PendingLockRequests(
         };
     }
 
+    private static bool IsValidGrant(OwnLock ownLock, LockWish request, LockNews grant)
+    {
+        if (grant.Token <= ownLock.Token) return false;
+        if (grant.Delegated != "" && grant.Delegated != ownLock.Key) return false;
+        if (grant.Mode != request.Mode && grant.Mode != request.Flags.AlternativeTo(request.Mode)) return false;
+        var canWitness = ownLock.Taken.Range is null && grant.Mode <= LockMode.ConcurrentRead;
+        if (grant.IsWitness && !canWitness) return false;
+        return !ownLock.IsSpace || new SpaceTerms(grant.Value.Content).IsPlausible;
+    }
+
+    /// <summary>Applies a master's decision about a lock, and informs the client.</summary>
     public void OnUpdate(LockNews update, Effects effects)
     {
         if (locks.Find(update.Number) is not { } own) return;

@@ -11,6 +11,8 @@ internal sealed class PendingReleases(LockPost post)
 {
     // Replies whose releases have not been put into numbered messages yet.
     private readonly List<Reply> _unsent = [];
+
+    // Batches of replies, each of which waits for the masters to confirm the messages up to its marks.
     private readonly Queue<(PostMark[] Marks, Reply[] Replies)> _sent = [];
 
     public void Answer(ClientCall call, LockTold response) => _unsent.Add(new Reply(response, call, To: default));
@@ -26,7 +28,11 @@ internal sealed class PendingReleases(LockPost post)
             _unsent.Clear();
         }
 
-        while (_sent.TryPeek(out var first) && post.HasReceipts(first.Marks)) Emit(_sent.Dequeue().Replies, effects);
+        while (_sent.TryPeek(out var first) && post.HasReceipts(first.Marks))
+        {
+            _sent.Dequeue();
+            Emit(first.Replies, effects);
+        }
     }
 
     /// <summary>

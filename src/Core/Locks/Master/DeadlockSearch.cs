@@ -12,7 +12,11 @@ namespace Ocf.Locks;
 internal sealed class DeadlockSearch(View view, TimeSpan timeout)
 {
     private WaitGraph _graph = new();
+
+    // The cycles of the last finished round of this search.
     private IReadOnlyList<WaitCycle> _suspected = [];
+
+    // The members that have not answered in this round.
     private NodeSet _missing;
     private ulong _round;
     private Instant _since;
@@ -44,7 +48,8 @@ internal sealed class DeadlockSearch(View view, TimeSpan timeout)
         _graph = new WaitGraph();
         _missing = view.Nodes;
         _since = now;
-        effects.Send(view.Nodes, new WaitsWanted(view.Id, ++_round));
+        _round++;
+        effects.Send(view.Nodes, new WaitsWanted(view.Id, _round));
     }
 
     private void Judge(Instant now, Effects effects)
@@ -64,6 +69,8 @@ internal sealed class DeadlockSearch(View view, TimeSpan timeout)
         }
 
         Invariant.That(_missing.IsEmpty);
+
+        // A second round must confirm the cycles of the first.
         if (isNew && before.Count == 0) Ask(now, effects);
     }
 }

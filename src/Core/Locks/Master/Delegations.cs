@@ -25,6 +25,7 @@ internal sealed class Delegations(View view)
     /// <summary>Whether a name that only one node uses may be delegated to that node.</summary>
     public bool MayDelegate(string name) => !_shared.Contains(name);
 
+    /// <summary>Records that the name is now delegated to a node.</summary>
     /// <param name="token">The token of the grant that carries the delegation.</param>
     public void Begin(string name, NodeId @delegate, ulong token)
     {
@@ -51,6 +52,7 @@ internal sealed class Delegations(View view)
         _names.TryGetValue(returned.Name, out var delegation)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
 
+    /// <summary>Ends the delegation of a name, which counts as shared from now on if another node has asked for it.</summary>
     /// <returns>The requests from other nodes that were queued meanwhile, in order.</returns>
     public IReadOnlyList<(NodeId From, LockOrder Order)> End(string name, Effects effects)
     {

@@ -25,7 +25,7 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// <summary>The flags of the claim's last request.</summary>
     public LockFlags Flags { get; set; }
 
-    /// <summary>See <see cref="TakeLock.Signal"/>.</summary>
+    /// <summary>A number from the client, which is passed to the holders that block its request (<see cref="TakeLock.Signal"/>).</summary>
     public ulong Signal { get; set; }
 
     /// <summary>The sequence number of the claim's last request, which grows with each request for the name.</summary>
@@ -72,8 +72,12 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// Whether the request is valid for this claim. A lock has one request at a time, and a conversion to a weaker mode
     /// is never queued.
     /// </summary>
-    public bool MayAsk(LockOrder order) => Wanted is null && !(Mode is { } held && order.Mode.IsWithin(held)
-        && ((LockFlags)order.Flags).HasAny(LockFlags.QueueConversion));
+    public bool MayAsk(LockOrder order)
+    {
+        if (Wanted is not null) return false;
+        var isDownConversion = Mode is { } held && order.Mode.IsWithin(held);
+        return !isDownConversion || !((LockFlags)order.Flags).HasAny(LockFlags.QueueConversion);
+    }
 
     public void Grant(LockMode mode, ulong token)
     {
@@ -91,6 +95,7 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
         Mode = LockMode.Null;
     }
 
+    /// <summary>Records that the holder is being notified of a request for the mode.</summary>
     /// <returns>False if its holder has been notified of that mode before, or of a stronger one.</returns>
     public bool TryNotify(LockMode wanted)
     {

@@ -9,6 +9,7 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class LockIntake(View view, TimeSpan pause)
 {
+    /// <summary>The largest exponent by which the retry interval grows.</summary>
     private const int MaxBackoff = 4;
 
     private readonly int[] _next = new int[view.Nodes.IndexLimit];

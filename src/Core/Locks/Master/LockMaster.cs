@@ -28,7 +28,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     private readonly Delegations _delegations = new(view);
     private readonly LockNotices _notices = new(post);
 
-    // By member: see LocksBrought.LastSpoilt.
+    // By member: the highest number of a lock that has ended there with changes that its master may not know.
     private readonly ulong[] _lastSpoilt = new ulong[view.Nodes.IndexLimit];
     private ulong _decisions;
 
@@ -50,7 +50,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     private Witnesses Witnesses => field ??= new Witnesses(view.Id, _notices);
 
-    /// <summary>Whether the token belongs to this view, and leaves room for later ones.</summary>
+    /// <summary>Whether the token belongs to this view, and leaves room for later ones: the top bit of its counter is zero.</summary>
     public bool IsToken(ulong token) => token >> (NumberBits - 1) == 2 * view.Id.Epoch;
 
     public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsInForce(to, returned);
@@ -92,7 +92,8 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         var witnessed = 0;
         foreach (var name in own)
         {
-            if (name.Settle(HasEndedWell)) witnessed++;
+            var owesValueToWitness = name.Settle(HasEndedWell);
+            if (owesValueToWitness) witnessed++;
             Witnesses.Watch(name, effects);
         }
 
@@ -154,13 +155,15 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         var master = LockPlace.MasterOf(name, view);
         Invariant.That(known?.Held is null && known?.Queue.All.All(each => each.Id.Node == post.Self) != false);
         ReturnedLock[][] parts = [.. (known?.Queue.All ?? []).Select(each => each.Return()).Chunk(LockLimits.Parts)];
+        var value = known?.Value ?? LockValue.None;
+
+        // A name without locks still needs one message.
         for (var i = 0; i < Math.Max(1, parts.Length); i++)
-            post.Add(
-                master,
-                new NameReturned(
-                    view.Id, name, token, LastToken, i >= parts.Length - 1, known?.Value ?? LockValue.None,
-                    i < parts.Length ? parts[i] : []),
-                effects);
+        {
+            var isLast = i >= parts.Length - 1;
+            var part = i < parts.Length ? parts[i] : [];
+            post.Add(master, new NameReturned(view.Id, name, token, LastToken, isLast, value, part), effects);
+        }
     }
 
     /// <summary>
@@ -275,6 +278,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         claim.Id.Node != post.Self && name.Queue.HasOnlyOne && _delegations.MayDelegate(name.Name)
         && LockKey.MastersOf(name.Name).IsEmpty;
 
+    /// <summary>Whether a writer that no member has reported was released with all its changes known to its master.</summary>
     private bool HasEndedWell(ProgramCall writer) =>
         view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life
         && writer.Number > _lastSpoilt[writer.Node.Index];
@@ -286,13 +290,16 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         name.Add(LockClaim.Of(IdOf(node, known.Number), known));
     }
 
+    /// <summary>Whether this node may grant locks of the name now.</summary>
     private bool Decides(string name) => IsOpen || delegated.Contains(name);
 
     private MasteredLock NameOf(string name)
     {
         Invariant.That(name != "");
-        if (!_names.TryGetValue(name, out var known)) _names.Add(name, known = new MasteredLock(name));
-        return known;
+        if (_names.TryGetValue(name, out var existing)) return existing;
+        var added = new MasteredLock(name);
+        _names.Add(name, added);
+        return added;
     }
 
     private ProgramCall IdOf(NodeId node, ulong number) => new(node, view.IncarnationOf(node), number);

@@ -21,7 +21,7 @@ internal sealed class LockNotices(LockPost post)
         var isWitness = claim.IsBystander && name.Rest == NameRest.Calm;
         Invariant.That(!isWitness || !name.Queue.HasWriter);
         // A witness that is being dismissed counts until it has resigned.
-        claim.IsWitness = isWitness || claim.IsWitness && claim.IsBystander;
+        claim.IsWitness = isWitness || (claim.IsWitness && claim.IsBystander);
         var update = new LockNews(
             claim.Id.Number, LockOutcome.Granted, claim.Mode.Value, claim.Token, name.Value,
             isDelegated ? name.Name : "", isWitness);
@@ -33,19 +33,38 @@ internal sealed class LockNotices(LockPost post)
     {
         Invariant.That(claim.Wanted is null);
         foreach (var holder in queue.Granted)
-            if (holder.Blocks(claim, wanted) && (holder.HearsEach || holder.TryNotify(wanted)))
-                Notify(holder, claim, wanted, effects);
+        {
+            if (!holder.Blocks(claim, wanted)) continue;
+            var mustNotify = holder.HearsEach || holder.TryNotify(wanted);
+            if (mustNotify) Notify(holder, claim, wanted, effects);
+        }
     }
 
     /// <summary>Notifies the holders that block waiting requests, unless they have been notified already.</summary>
     public void NotifyOfWaiters(LockQueue queue, Effects effects)
     {
         if (!queue.HasWaiter) return;
+        NotifyOncePerMode(queue, effects);
+        NotifyOfEachRequest(queue, effects);
+    }
+
+    /// <summary>Notifies the ordinary holders, each only of modes that it has not been notified of since its grant.</summary>
+    private void NotifyOncePerMode(LockQueue queue, Effects effects)
+    {
         foreach (var claim in queue.Blocked())
+        {
             foreach (var holder in queue.Granted)
-                if (claim.Wanted is { } mode && !holder.HearsEach && holder.Blocks(claim, mode)
-                    && holder.TryNotify(mode))
-                    Notify(holder, claim, mode, effects);
+            {
+                if (claim.Wanted is not { } mode || holder.HearsEach || !holder.Blocks(claim, mode)) continue;
+                var isNewMode = holder.TryNotify(mode);
+                if (isNewMode) Notify(holder, claim, mode, effects);
+            }
+        }
+    }
+
+    /// <summary>Notifies the holders with the flag <c>NotifyOfEach</c> of every new request that they block, oldest first.</summary>
+    private void NotifyOfEachRequest(LockQueue queue, Effects effects)
+    {
         LockClaim[]? newestFirst = null;
         foreach (var holder in queue.Granted)
         {

@@ -60,7 +60,14 @@ internal sealed class LockQueue
     }
 
     /// <summary>The claim that is next in line; null if none waits.</summary>
-    private LockClaim? Next => _converting.Count > 0 ? _converting[0] : _waiting.Count > 0 ? _waiting[0] : null;
+    private LockClaim? Next
+    {
+        get
+        {
+            if (_converting.Count > 0) return _converting[0];
+            return _waiting.Count > 0 ? _waiting[0] : null;
+        }
+    }
 
     public LockClaim? Find(ProgramCall id) => Find(_granted, id) ?? Find(_waiting, id);
 
@@ -91,10 +98,13 @@ internal sealed class LockQueue
     /// <returns>The granted claim; null if none can be granted.</returns>
     public LockClaim? GrantNext(ulong token)
     {
-        if (Next is null || (_converting.Find(IsDue) ?? _waiting.Find(IsDue)) is not { } next) return null;
+        if (Next is null) return null;
+        var next = _converting.Find(IsDue) ?? _waiting.Find(IsDue);
+        if (next is null) return null;
         var mode = Possible(next, next.Wanted);
         Invariant.That(mode is not null);
-        if (!_converting.Remove(next))
+        var wasConverting = _converting.Remove(next);
+        if (!wasConverting)
         {
             _waiting.Remove(next);
             _granted.Add(next);
@@ -122,6 +132,7 @@ internal sealed class LockQueue
         Invariant.That(!_granted.Contains(claim) && !_waiting.Contains(claim));
     }
 
+    /// <summary>Whether a claim from another node is new, is a witness only in a mode that allows that, and conflicts with no holder.</summary>
     public bool CanRestore(LockClaim claim) => Find(claim.Id) is null && (claim.IsBystander || !claim.IsWitness)
         && (claim.Mode is not { } mode || IsAllowed(claim, mode));
 
@@ -131,10 +142,12 @@ internal sealed class LockQueue
         Invariant.That(claim.Mode is not { } mode || IsAllowed(claim, mode));
         Invariant.That((claim.Mode ?? claim.Wanted) is not null);
         if (claim.Mode is not null) _granted.Add(claim);
-        if (claim.Wanted is not null) (claim.Mode is null ? _waiting : _converting).Add(claim);
+        if (claim.Wanted is null) return;
+        var queue = claim.Mode is null ? _waiting : _converting;
+        queue.Add(claim);
     }
 
-    /// <summary>Claims that wait, the strongest mode first. New claims for the same thing count as one.</summary>
+    /// <summary>Returns the waiting claims, the strongest mode first. New claims for the whole name in the same mode count as one.</summary>
     public IEnumerable<LockClaim> Blocked() =>
         _converting.Concat(_waiting.DistinctBy(each => (each.Wanted, each.Range is null ? default : each.Id)))
             .OrderByDescending(each => each.Wanted);

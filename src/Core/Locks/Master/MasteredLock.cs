@@ -18,6 +18,7 @@ internal sealed class MasteredLock(string name)
 
     public LockValue Value { get; private set; } = LockValue.None;
 
+    /// <summary>How recently the name has had a writer, which decides whether it may have witnesses.</summary>
     public NameRest Rest { get; set; }
 
     /// <summary>Identifies the timer that <see cref="Witnesses"/> has set for this name; zero for none.</summary>
@@ -30,6 +31,7 @@ internal sealed class MasteredLock(string name)
 
     public bool HasWitness => Queue.Granted.Any(claim => claim.IsWitness);
 
+    /// <summary>Whether a granted lock could be a witness, but is not one.</summary>
     public bool LacksWitness => Queue.Granted.Any(claim => claim.IsBystander && !claim.IsWitness);
 
     /// <summary>
@@ -45,6 +47,7 @@ internal sealed class MasteredLock(string name)
         return new BroughtValue(name, Value, writer?.Id ?? default);
     }
 
+    /// <summary>Merges what a previous master, or a lock that has ended since, knows about the value and its writer.</summary>
     public void Learn(BroughtValue previous)
     {
         Invariant.That(previous.Name == name);
@@ -99,11 +102,16 @@ internal sealed class MasteredLock(string name)
     {
         Invariant.That(!Queue.HasWaiter && Watch == 0);
         var isKnown = Queue.Granted.Any(claim => claim.Mode > LockMode.ConcurrentRead)
-            || (_previous is { Writer: var writer }
-                ? writer == default || Queue.Find(writer) is not null || hasEndedWell(writer)
-                : !_isRestored);
+            || IsLastWriteKnown(hasEndedWell);
         if (!isKnown && !HasWitness) Value = Value with { IsStale = true };
         return !isKnown && Value is { IsStale: false, Version: > 0 } && !LockKey.IsSpace(name);
+    }
+
+    /// <summary>Whether no write can have been missed: the previous master knew no writer, or its writer still exists or was released cleanly. Without a previous master's report, that holds only for a name that nobody has held.</summary>
+    private bool IsLastWriteKnown(Func<ProgramCall, bool> wasReleasedCleanly)
+    {
+        if (_previous is not { Writer: var writer }) return !_isRestored;
+        return writer == default || Queue.Find(writer) is not null || wasReleasedCleanly(writer);
     }
 
     /// <summary>Adopts the value reported by the node that has managed the name until now.</summary>
@@ -136,9 +144,12 @@ internal sealed class MasteredLock(string name)
     {
         Invariant.That(LockKey.IsSpace(name) && order.Mode == LockMode.Null);
         if (!Queue.IsEmpty)
-            return order.IsTry ? LockOutcome.Exists
-                : (order.Value ?? Value.Content) == Value.Content ? null
-                : LockOutcome.Mismatch;
+        {
+            // For a lockspace, IsTry means that it must be new, and the value holds its rules.
+            if (order.IsTry) return LockOutcome.Exists;
+            var hasSameRules = (order.Value ?? Value.Content) == Value.Content;
+            return hasSameRules ? null : LockOutcome.Mismatch;
+        }
         if (order.Value is not { } terms) return LockOutcome.NotFound;
         Invariant.That(new SpaceTerms(terms).ValueLength is >= 0 and <= LockLimits.Value);
         Value = new LockValue(terms, token, IsStale: false);

@@ -9,7 +9,10 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class WaitGraph
 {
+    // What the clients' nodes have reported about each lock. Its Owner is its transaction, and its Turn the number of its pending request, or zero.
     private readonly SortedDictionary<ProgramCall, OwnedLock> _locks = [];
+
+    // What the masters have reported: for each waiting lock, the locks that it waits for.
     private readonly SortedDictionary<ProgramCall, List<ProgramCall>> _waits = [];
 
     public void Add(ProgramCall id, OwnedLock known) => _locks[id] = known;
@@ -17,7 +20,11 @@ internal sealed class WaitGraph
     public void Add(LockWait wait)
     {
         Invariant.That(wait.Waiting != wait.For);
-        if (!_waits.TryGetValue(wait.Waiting, out var others)) _waits.Add(wait.Waiting, others = []);
+        if (!_waits.TryGetValue(wait.Waiting, out var others))
+        {
+            others = [];
+            _waits.Add(wait.Waiting, others);
+        }
         others.Add(wait.For);
     }
 
@@ -39,7 +46,7 @@ internal sealed class WaitGraph
             var cycle = CycleIn(next);
             var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
                 .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
-            // A cycle without a transaction is not reported.
+            // A cycle without a transaction is not reported. It is only broken in the graph, so that the search goes on.
             var broken = owned == default ? cycle[^1] : owned;
             if (owned != default) cycles.Add(new WaitCycle(owned, [.. cycle.Select(id => (id, TurnOf(id)))]));
             var isBroken = next.Remove(broken);
@@ -49,6 +56,7 @@ internal sealed class WaitGraph
         return cycles;
     }
 
+    /// <summary>Returns the names of the transactions in a cycle, separated by commas.</summary>
     public string OwnersOf(WaitCycle cycle) => string.Join(
         ", ",
         cycle.Locks.Select(each => _locks.GetValueOrDefault(each.Id).Owner).Where(owner => owner?.Length > 0));

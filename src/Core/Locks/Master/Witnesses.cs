@@ -48,10 +48,12 @@ internal sealed class Witnesses(ViewId view, LockNotices notices)
         if (name.Rest != NameRest.Stirred && !name.LacksWitness) return;
         if (name.Rest == NameRest.Stirred) name.Rest = NameRest.Settling;
         Invariant.That(name.Queue.Granted.Count > 0);
-        name.Watch = ++_turn;
+        _turn++;
+        name.Watch = _turn;
         effects.After(Quiet, new WitnessesDue(view, name.Name, _turn));
     }
 
+    /// <summary>Appoints the witnesses, unless a writer has asked for the name since the timer was set.</summary>
     public void OnDue(MasteredLock name, Effects effects)
     {
         Invariant.That(name.Watch > 0 && name.Watch <= _turn);

@@ -26,14 +26,22 @@ public sealed partial record NameReturned(
     [Max(LockLimits.Parts)] IReadOnlyList<ReturnedLock> Locks,
     ulong Serial = 0) : PostedMessage
 {
-    internal override bool IsPlausible => base.IsPlausible && Locks.All(each => each.Token <= Last
-        && (each.Mode is null) == (each.Token == 0) && (each.Wanted is null ? each.Mode is not null : each.Asked > 0));
+    internal override bool IsPlausible => base.IsPlausible && Locks.All(IsPlausibleLock);
+
+    private bool IsPlausibleLock(ReturnedLock returned)
+    {
+        if (returned.Token > Last) return false;
+
+        // A lock has a token exactly if it was granted. It is granted, or waits with a numbered request.
+        if ((returned.Mode is null) != (returned.Token == 0)) return false;
+        return returned.Wanted is null ? returned.Mode is not null : returned.Asked > 0;
+    }
 }
 
 /// <summary>A lock that a client has, or waits for.</summary>
 /// <param name="Number">Identifies the lock within that incarnation of its node.</param>
 /// <param name="Notified">A bit for each mode that its client need not be notified of again.</param>
-/// <param name="Asked">Grows with each request for the name.</param>
+/// <param name="Asked">The sequence number of the lock's last request, which grows with each request for the name.</param>
 /// <param name="HeardUpTo">
 /// The highest <c>Asked</c> number up to which its client has been notified of waiting requests.
 /// </param>

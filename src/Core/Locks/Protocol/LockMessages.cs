@@ -139,8 +139,16 @@ public readonly partial record struct LockOrder(
     ulong Signal = 0,
     LockValue? Newest = null)
 {
-    internal bool IsPlausible => LockKey.IsKey(Name) && (Kind != LockOrderKind.Ask || !LockKey.IsSpace(Name)
-        || (Mode == LockMode.Null && (Value is not { } terms || new SpaceTerms(terms).IsPlausible)));
+    internal bool IsPlausible
+    {
+        get
+        {
+            if (!LockKey.IsKey(Name)) return false;
+            var opensLockspace = Kind == LockOrderKind.Ask && LockKey.IsSpace(Name);
+            if (!opensLockspace) return true;
+            return Mode == LockMode.Null && (Value is not { } terms || new SpaceTerms(terms).IsPlausible);
+        }
+    }
 }
 
 /// <summary>A batch of a master's decisions about a member's locks.</summary>

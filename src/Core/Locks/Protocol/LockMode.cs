@@ -46,6 +46,8 @@ public static class LockModes
     internal static LockMode Common(LockMode left, LockMode right)
     {
         var (less, more) = left < right ? (left, right) : (right, left);
+
+        // ConcurrentWrite and ProtectedRead are the only two modes of which neither includes the other.
         return (less, more) is (LockMode.ConcurrentWrite, LockMode.ProtectedRead) ? LockMode.ConcurrentRead : less;
     }
 }

@@ -6,26 +6,37 @@ namespace Ocf.Locks;
 /// <summary>Chooses the master of a lock name (paper 4.5), from the name and the view alone.</summary>
 internal static class LockPlace
 {
+    private const uint FnvOffsetBasis = 2166136261u;
+    private const uint FnvPrime = 16777619u;
+
     /// <summary>
     /// Spreads the names by their hash (FNV-1a) over the members that their lockspace names, or else over all members.
     /// </summary>
     public static NodeId MasterOf(string name, View view)
     {
-        var hash = 2166136261u;
-        foreach (var letter in name) hash = unchecked((hash ^ letter) * 16777619u);
+        var hash = FnvOffsetBasis;
+        foreach (var letter in name) hash = unchecked((hash ^ letter) * FnvPrime);
+
+        // Each character stands for a master that the lockspace names. Only those in the view count.
         var masters = LockKey.MastersOf(name);
-        var shares = 0u;
+        var presentCount = 0u;
         foreach (var master in masters)
             if (view.Contains(SpaceTerms.NodeOf(master)))
-                shares++;
-        var share = shares == 0 ? 0 : (int)(hash % shares);
+                presentCount++;
+        var mastersToSkip = presentCount == 0 ? 0 : (int)(hash % presentCount);
         foreach (var master in masters)
-            if (view.Contains(SpaceTerms.NodeOf(master)) && share-- == 0)
-                return SpaceTerms.NodeOf(master);
-        var place = (int)(hash % (uint)view.Nodes.Count);
+        {
+            if (!view.Contains(SpaceTerms.NodeOf(master))) continue;
+            if (mastersToSkip == 0) return SpaceTerms.NodeOf(master);
+            mastersToSkip--;
+        }
+
+        var membersToSkip = (int)(hash % (uint)view.Nodes.Count);
         foreach (var node in view.Nodes)
-            if (place-- == 0)
-                return node;
+        {
+            if (membersToSkip == 0) return node;
+            membersToSkip--;
+        }
         throw new InvariantViolation("a view has members");
     }
 }

@@ -18,9 +18,13 @@ internal sealed class LockPost(NodeId self)
     /// <summary>The number of messages after which the receiver is asked for a receipt.</summary>
     private const ulong Batch = 64;
 
+    /// <summary>The most messages to one node that may be unacknowledged.</summary>
     private const ulong Window = 4 * Batch;
 
+    // By node index; created on first use.
     private Box?[]? _boxes;
+
+    // The nodes for which items are queued.
     private NodeSet _to;
     private bool _isDue;
     private ViewId _view;
@@ -79,7 +83,8 @@ internal sealed class LockPost(NodeId self)
         _unconfirmed = NodeSet.Empty;
     }
 
-    /// <param name="last">See <see cref="LocksOrdered.Last"/>.</param>
+    /// <summary>Packs the queued items into messages, and sends as many as the windows allow.</summary>
+    /// <param name="last">The greatest token that this node has issued or seen.</param>
     public void Send(ViewId view, ulong last, Effects effects)
     {
         Invariant.That(_isDue && !_to.Contains(self));
@@ -159,20 +164,27 @@ internal sealed class LockPost(NodeId self)
 
     public bool HasReceipts(PostMark[] marks) => marks.All(mark => BoxOf(mark.Node).Received >= mark.Serial);
 
+    /// <summary>Numbers and sends the node's waiting messages, as far as its window has room.</summary>
     private void Transmit(NodeId node, Effects effects)
     {
         var box = BoxOf(node);
         Invariant.That(box.Received <= box.Sent);
         while (box.Sent - box.Received < Window && box.Ready.TryDequeue(out var message))
         {
-            effects.Send(node, message with { Serial = ++box.Sent });
-            if (box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(_view, box.Requested = box.Sent));
+            box.Sent++;
+            effects.Send(node, message with { Serial = box.Sent });
+            if (box.Sent % Batch == 0) RequestReceipt(node, box, effects);
         }
 
         // One extra request at a time, so that many releases do not double the messages on the link.
-        if (box.Awaited > box.Received && box.Requested == box.Received)
-            effects.Send(node, new LockReceiptWanted(_view, box.Requested = box.Sent));
+        if (box.Awaited > box.Received && box.Requested == box.Received) RequestReceipt(node, box, effects);
         Invariant.That(box.Sent - box.Received <= Window);
+    }
+
+    private void RequestReceipt(NodeId node, Box peer, Effects effects)
+    {
+        peer.Requested = peer.Sent;
+        effects.Send(node, new LockReceiptWanted(_view, peer.Sent));
     }
 
     private Box SendSoon(NodeId to, Effects effects)
@@ -183,7 +195,11 @@ internal sealed class LockPost(NodeId self)
         return BoxOf(to);
     }
 
-    private Box BoxOf(NodeId node) => (_boxes ??= new Box?[NodeSet.Capacity])[node.Index] ??= new Box();
+    private Box BoxOf(NodeId node)
+    {
+        _boxes ??= new Box?[NodeSet.Capacity];
+        return _boxes[node.Index] ??= new Box();
+    }
 
     private sealed class Box
     {
@@ -196,7 +212,10 @@ internal sealed class LockPost(NodeId self)
         /// <summary>Messages of earlier batches that wait for room in the window.</summary>
         public Queue<PostedMessage> Ready { get; } = [];
 
+        /// <summary>The serial of the last message that was sent.</summary>
         public ulong Sent { get; set; }
+
+        /// <summary>The serial up to which the node has given a receipt.</summary>
 
         public ulong Received { get; set; }
 

@@ -30,15 +30,16 @@ internal sealed class CommitRule(Authority authority)
 
     /// <summary>Whether one of these members has everything that was committed in earlier views.</summary>
     /// <param name="behind">
-    /// The asked members that may lack something. They do not matter if all nodes were asked, because there is then no
-    /// more to know.
+    /// The members that have reported, but may lack committed entries. They do not matter if all nodes have reported, because no other log exists then.
     /// </param>
     public bool IsReadQuorum(NodeSet asked, NodeSet behind, View view)
     {
         Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind), view.Nodes, asked, behind);
         if (!asked.Contains(view.Required)) return false;
         if (Quorum is not null) return Quorum.IsReadQuorum(asked, behind);
-        return asked == authority.Votes.MemberNodes || authority.IsMajority(asked - behind)
-            || (CommitsAlone && asked == view.Nodes && behind.IsEmpty && authority.IsHeld);
+        if (asked == authority.Votes.MemberNodes) return true;
+        if (authority.IsMajority(asked - behind)) return true;
+        var isWholeViewCurrent = asked == view.Nodes && behind.IsEmpty;
+        return CommitsAlone && isWholeViewCurrent && authority.IsHeld;
     }
 }

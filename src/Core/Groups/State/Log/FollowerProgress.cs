@@ -27,7 +27,7 @@ internal sealed class FollowerProgress
     /// </summary>
     public ulong LastOwn { get; set; }
 
-    /// <summary>The last round that the follower was asked to confirm.</summary>
+    /// <summary>The last round that the follower was asked to confirm. The leader starts a round for each linearizable read, to check that it still leads.</summary>
     public ulong SentRound { get; set; }
 
     /// <summary>The last round that the follower has confirmed.</summary>
@@ -42,6 +42,7 @@ internal sealed class FollowerProgress
     /// <summary>The approximate size of a batch for the follower, in bytes.</summary>
     public int Budget { get; private set; } = EntriesGiven.LeastLength;
 
+    /// <summary>Whether the last batch reached the size limit.</summary>
     public bool HasUsedBudget { get; set; }
 
     /// <summary>
@@ -52,10 +53,10 @@ internal sealed class FollowerProgress
     public void OnAnswered(Instant now)
     {
         IsInFlight = false;
-        if (Budget == EntriesGiven.LeastLength) _latency = now - SentAt;
-        Budget = now - SentAt > (HasUsedBudget ? _latency + Quick : Quick)
-            ? EntriesGiven.LeastLength
-            : Math.Min(2 * Budget, EntriesGiven.Length);
+        var elapsed = now - SentAt;
+        if (Budget == EntriesGiven.LeastLength) _latency = elapsed;
+        var maxElapsed = HasUsedBudget ? _latency + Quick : Quick;
+        Budget = elapsed > maxElapsed ? EntriesGiven.LeastLength : Math.Min(2 * Budget, EntriesGiven.Length);
         Invariant.That(Budget >= EntriesGiven.LeastLength, Budget);
     }
 }

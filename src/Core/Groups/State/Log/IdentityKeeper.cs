@@ -11,10 +11,13 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class IdentityKeeper
 {
+    // A random number from the host, which becomes the identity's ID.
     private ulong _entropy;
+
+    // The date in seconds and the monotonic time at which this node started. The current date is derived from them.
     private (long Date, Instant At) _start;
 
-    /// <summary>Null until it is stored.</summary>
+    /// <summary>The cluster's identity; null until it is stored.</summary>
     public ClusterIdentity? Cluster { get; private set; }
 
     public void Restore(Instant now, Started started)
@@ -28,17 +31,20 @@ internal sealed class IdentityKeeper
     /// Returns the identity that this node proposes in its first entry as the leader of a view; null if none is needed.
     /// </summary>
     /// <param name="isLogEmpty">Whether the log is empty. A restored log is not, although all members are new.</param>
-    public ClusterIdentity? Offer(Instant now, View view, bool isLogEmpty) =>
-        Cluster is not null || view.Level < FeatureLevel.Identity
-            ? null
-            : new ClusterIdentity(
-                Math.Max(_entropy, 1), _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond,
-                isLogEmpty && view.Newcomers == view.Nodes, view.Id.Epoch);
+    public ClusterIdentity? Offer(Instant now, View view, bool isLogEmpty)
+    {
+        if (Cluster is not null || view.Level < FeatureLevel.Identity) return null;
+        var id = Math.Max(_entropy, 1);
+        var date = _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond;
+        var isNewCluster = isLogEmpty && view.Newcomers == view.Nodes;
+        return new ClusterIdentity(id, date, isNewCluster, view.Id.Epoch);
+    }
 
     public void Keep(ClusterIdentity? committed, Effects effects)
     {
         if (committed is null || committed.Id == Cluster?.Id) return;
-        effects.Write(new IdentityRecord(Cluster = committed));
+        Cluster = committed;
+        effects.Write(new IdentityRecord(committed));
         effects.Raise(new ClusterIdentified(committed));
     }
 }

@@ -26,10 +26,16 @@ internal sealed class LogLeader
     private readonly View _view;
     private readonly ReplicatedLog _log;
     private readonly CommitRule _rule;
+
+    // By node index: the progress of each member; null until the member has reported its log.
     private readonly FollowerProgress?[] _followers;
+
+    // By node index: the node's last request in the log, by which duplicates and gaps are recognised.
     private readonly ProgramCall[] _lastOf;
     private readonly Queue<ReadIndexRequest> _reads = new();
     private readonly ulong _firstOfView;
+
+    // Grows with each linearizable read. A read is answered once a write quorum has echoed its round.
     private ulong _round;
 
     // The last committed position that changes the state. The commit of an empty entry is only sent with the next
@@ -43,7 +49,7 @@ internal sealed class LogLeader
     private Instant _now;
 
     /// <param name="machine">Knows the last request of each node before the entries that are not yet applied.</param>
-    /// <param name="offer">See <see cref="LogEntry.Cluster"/>.</param>
+    /// <param name="offer">The cluster identity to propose in the first entry; null if none is needed.</param>
     public LogLeader(
         NodeId self, View view, ReplicatedLog log, CommitRule rule, StateMachine machine, Instant now,
         ClusterIdentity? offer, Effects effects)
@@ -148,7 +154,8 @@ internal sealed class LogLeader
     public void OnNewestWanted(NodeId from, ulong number, Effects effects)
     {
         Invariant.That(_view.Contains(from) && number > 0, _view, from, number);
-        _reads.Enqueue(new ReadIndexRequest(from, number, ++_round));
+        _round++;
+        _reads.Enqueue(new ReadIndexRequest(from, number, _round));
         AnswerReads(effects);
         SendAll(effects);
     }
@@ -158,6 +165,7 @@ internal sealed class LogLeader
     /// </summary>
     public bool HasAskedFor(EntriesKept kept) => kept.Round <= _round && kept.Position <= LastIndex;
 
+    /// <summary>Handles a member's acknowledgement that it has persisted entries, which may commit them.</summary>
     public void OnKept(NodeId from, EntriesKept kept, Effects effects)
     {
         // Confirming a round that has not been requested yet would confirm a later read.
@@ -193,7 +201,8 @@ internal sealed class LogLeader
     /// </summary>
     public void OnRuleChanged(Effects effects)
     {
-        if (TryCommit(LastIndex) && _view.Members.Count > 1) SendAll(effects);
+        var hasCommitted = TryCommit(LastIndex);
+        if (hasCommitted && _view.Members.Count > 1) SendAll(effects);
         AnswerReads(effects);
         Invariant.That(CommitIndex <= LastIndex, CommitIndex, LastIndex);
     }
@@ -231,6 +240,7 @@ internal sealed class LogLeader
         _isBatchDue = true;
     }
 
+    /// <summary>Advances the commit index to the last entry of this view, up to the position, that a write quorum holds. Returns whether the index has advanced.</summary>
     private bool TryCommit(ulong position)
     {
         Invariant.That(position <= LastIndex, position, LastIndex);
@@ -250,7 +260,8 @@ internal sealed class LogLeader
     {
         if (entry.Caller is not null || entry.Command.Actions.Count > 0) _lastChange = entry.At.Position;
         if (entry.Caller is not { Node: var node }) return;
-        _lastCommitted = (node, _now, node == _lastCommitted.Node && _now - _lastCommitted.At < StreamGap);
+        var isStream = node == _lastCommitted.Node && _now - _lastCommitted.At < StreamGap;
+        _lastCommitted = (node, _now, isStream);
         if (_view.Nodes.Contains(node) && _followers[node.Index] is { } follower) follower.LastOwn = entry.At.Position;
     }
 
@@ -322,8 +333,9 @@ internal sealed class LogLeader
     private void SendCommit(NodeId node, FollowerProgress follower, Effects effects)
     {
         // Only a batch shows a member that it has caught up, even after a snapshot that has left nothing to send.
-        if (!IsBatching || _view.Level < FeatureLevel.CommitNotices || follower.SentCommit < _firstOfView
-            || follower.MatchIndex < CommitIndex)
+        var needsBatch = !IsBatching || _view.Level < FeatureLevel.CommitNotices
+            || follower.SentCommit < _firstOfView || follower.MatchIndex < CommitIndex;
+        if (needsBatch)
         {
             SendEntries(node, follower, effects);
         }

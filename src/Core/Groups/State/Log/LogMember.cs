@@ -43,11 +43,19 @@ internal sealed class LogMember(
 
     private readonly CommitRule _rule = new(authority);
     private readonly SnapshotIntake _intake = new();
+
+    // By node index: the log reports received in this view.
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(IsBehind: false);
     private ulong _commitIndex;
+
+    // The number of the cluster's generation. Log entries with a lower term belong to an earlier generation.
     private ulong _generation;
+
+    // Whether this incarnation has caught up with a leader in any view.
     private bool _hasCaughtUp;
+
+    // The last view for which LogCaughtUp was raised.
     private ViewId _reportedIn;
     private bool _hasHeardLeader;
 
@@ -83,8 +91,9 @@ internal sealed class LogMember(
         {
             // In a two-node cluster, the peer was lost after this node returned but before this node had caught up.
             if (IsBehind && _rule.CommitsAlone && View?.Members.Count == 1) yield return BehindPeer.Of();
-            if (View is { Members.Count: > 1 } view && Leader is null
-                && view.Members.All(each => _reports[each.Node.Index] is not null)) yield return BehindAbsent.Of();
+            var haveAllReportedInVain = View is { Members.Count: > 1 } view && Leader is null
+                && view.Members.All(each => _reports[each.Node.Index] is not null);
+            if (haveAllReportedInVain) yield return BehindAbsent.Of();
             foreach (var node in Leading?.Diverged ?? NodeSet.Empty)
                 yield return Forked.About(configuration.NameOf(node));
         }
@@ -133,7 +142,10 @@ internal sealed class LogMember(
         Invariant.That(view.Contains(self), view, self);
         if (view.Level < FeatureLevel.ReplicatedState) return;
         if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
-        if (!(view.Newcomers.Contains(self) || (_rule.CommitsAlone && view.Members.Count > 1))) return;
+        var hasEmptyDisk = view.Newcomers.Contains(self);
+        if (!hasEmptyDisk && !IsPairWithPeer(view)) return;
+
+        // The term in which this node came back with an empty disk; zero if no term is recorded.
         var term = _rule.CommitsAlone || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
         Store(new BehindRecord(IsBehind: true, term), effects);
     }
@@ -258,6 +270,7 @@ internal sealed class LogMember(
         _commitIndex = Math.Max(_commitIndex, advanced.At.Position);
     }
 
+    /// <summary>Handles the offer or a chunk of a snapshot, and installs the snapshot once it is complete.</summary>
     /// <returns>True if the state has been replaced.</returns>
     public bool OnSnapshot(NodeId from, Message message, Effects effects)
     {
@@ -355,6 +368,8 @@ internal sealed class LogMember(
         }
 
         var hasTakenOver = _rule.CommitsAlone && view.Members.Count == 1 && EpochsBefore(view) > EpochGaps.Takeover;
+
+        // After a gap in the epochs (a new generation or a takeover), TrySkipRevisions starts the leader instead.
         if (log.Last.Term >= _generation && !hasTakenOver) Lead(view, effects);
     }
 
@@ -389,15 +404,25 @@ internal sealed class LogMember(
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(IsBehind: false), effects);
         if (View is not { } view || view.Id == _reportedIn) return;
-        if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= FeatureLevel.NewDisks
-            && (view.Newcomers.Contains(self) || (_rule.CommitsAlone && view.Members.Count > 1))))
-            effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
+        if (!MustReportCatchUp(view)) return;
+        _reportedIn = view.Id;
+        effects.Raise(new LogCaughtUp(view.Id));
     }
+
+    private bool MustReportCatchUp(View view)
+    {
+        if (!view.Required.IsEmpty || view.Electorates is not null) return true;
+        return view.Level >= FeatureLevel.NewDisks && (view.Newcomers.Contains(self) || IsPairWithPeer(view));
+    }
+
+    /// <summary>Whether this is one of two nodes that may each commit alone, and the peer is in the view.</summary>
+    private bool IsPairWithPeer(View view) => _rule.CommitsAlone && view.Members.Count > 1;
 
     private void Store(BehindRecord behind, Effects effects)
     {
         if (behind == _behind) return;
-        effects.Write(_behind = behind);
+        _behind = behind;
+        effects.Write(behind);
         effects.Raise(new StateBehind(IsBehind));
     }
 }

@@ -11,14 +11,19 @@ internal sealed class ReplicatedLog
     /// <summary>A log of fewer bytes than this is not worth a snapshot.</summary>
     private const int MinSnapshot = 16 << 10;
 
-    /// <summary>How many bytes of already compacted ("folded") entries stay in memory.</summary>
+    /// <summary>How many bytes of already compacted entries stay in memory.</summary>
     private const int MaxFolded = 1 << 20;
 
     /// <summary>The minimum interval between snapshots that are taken because the log <see cref="IsLong"/>.</summary>
     public static readonly TimeSpan SnapshotDelay = TimeSpan.FromSeconds(10);
 
+    // The entries after the snapshot.
     private readonly List<LogEntry> _entries = [];
+
+    // The last entries that the snapshot covers. They are cached, so that a lagging member needs no snapshot.
     private readonly List<LogEntry> _folded = [];
+
+    // Counts the snapshots. The stored pieces of a snapshot carry its number as their Generation.
     private ulong _generation;
     private int _bytes;
     private int _foldedBytes;
@@ -171,13 +176,18 @@ internal sealed class ReplicatedLog
         Invariant.That(count > 0 && count <= _entries.Count, count, _entries.Count);
         _folded.AddRange(_entries.Take(count));
         _entries.RemoveRange(0, count);
-        var left = _entries.Sum(entry => entry.Command.CountBytes());
-        (_bytes, _foldedBytes) = (left, _foldedBytes + _bytes - left);
+        var remainingBytes = _entries.Sum(entry => entry.Command.CountBytes());
+        _foldedBytes = _foldedBytes + _bytes - remainingBytes;
+        _bytes = remainingBytes;
+
+        // Drop the oldest cached entries, as long as the rest still fills the cache.
         var first = 0;
-        while (_foldedBytes - _folded[first].Command.CountBytes() is >= MaxFolded and var rest)
+        while (true)
         {
+            var bytesWithoutFirst = _foldedBytes - _folded[first].Command.CountBytes();
+            if (bytesWithoutFirst < MaxFolded) break;
             first++;
-            _foldedBytes = rest;
+            _foldedBytes = bytesWithoutFirst;
         }
         _folded.RemoveRange(0, first);
         // The cached entries must be consecutive, because they are looked up by index.

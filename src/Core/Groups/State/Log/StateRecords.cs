@@ -28,6 +28,7 @@ public sealed partial record SnapshotRecord(ulong Generation, SnapshotHead Head)
 [Wire(10, 34), Since(2)]
 public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, StatePiece Piece) : Record
 {
+    /// <summary>How many low bits of the key hold the index. The bits above them hold the generation.</summary>
     public const int IndexBits = 16;
 
     public override ulong Key => Generation << IndexBits | Index;

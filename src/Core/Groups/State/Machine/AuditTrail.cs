@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>An entry that a client has set or removed. Its value is left out, because it may be a secret.</summary>
+/// <summary>The key of an entry that a client has set or removed. The value is left out, because it may be a secret.</summary>
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved)
 {
@@ -49,7 +49,7 @@ internal sealed partial record AuditRecord(
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyList<AuditRecord> Records)
 {
-    /// <summary>The size in bytes at which a piece is full. Both rings together need at most 130 pieces.</summary>
+    /// <summary>The size in bytes at which a piece is full. A whole audit trail needs at most 130 pieces.</summary>
     public const int Length = 2 * StatePiece.Length;
 
     /// <summary>The largest size of a piece, which allows for a record of maximum length at its end.</summary>
@@ -82,7 +82,7 @@ internal sealed class AuditTrail
 
     public int Bytes => _administrative.Bytes + _others.Bytes;
 
-    /// <summary>See <see cref="StateMachine.Digest"/>.</summary>
+    /// <summary>The exclusive or of the hashes of all records, which is part of <see cref="StateMachine.Digest"/>.</summary>
     public ulong Digest { get; private set; }
 
     public IReadOnlyList<AuditRecord> After(ulong number) =>
@@ -111,7 +111,8 @@ internal sealed class AuditTrail
         foreach (var record in After(0))
         {
             chunk.Add(record);
-            if ((bytes += record.CountBytes()) < AuditPiece.Length) continue;
+            bytes += record.CountBytes();
+            if (bytes < AuditPiece.Length) continue;
             yield return new AuditPiece(chunk);
             chunk = [];
             bytes = 0;
@@ -149,7 +150,8 @@ internal sealed class AuditTrail
 
         public AuditRecord TakeOldest()
         {
-            var oldest = _records[_first++];
+            var oldest = _records[_first];
+            _first++;
             Bytes -= oldest.CountBytes();
             if (_first <= Count / 4) return oldest;
             _records.RemoveRange(0, _first);

@@ -15,6 +15,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class ClientSessions
 {
+    /// <summary>The most sessions in one piece of a snapshot.</summary>
     public const int InChunk = 128;
 
     private static readonly StateResult Expired = new(StateOutcome.SessionExpired, Revision: 0);
@@ -34,11 +35,15 @@ internal sealed class ClientSessions
     public ulong Digest => _digest ^ _horizon;
 
     /// <summary>Returns the reason to reject a change that has a session, or null to accept it.</summary>
+    /// <param name="once">The change's idempotency key, which must be empty if the change has a session.</param>
     /// <param name="areKept">
     /// False below <see cref="FeatureLevel.ClientSessions"/>, where messages and records would drop the session.
     /// </param>
-    public static StateOutcome? Objection(string once, bool areKept) =>
-        once != "" ? StateOutcome.Invalid : areKept ? null : StateOutcome.Unavailable;
+    public static StateOutcome? Objection(string once, bool areKept)
+    {
+        if (once != "") return StateOutcome.Invalid;
+        return areKept ? null : StateOutcome.Unavailable;
+    }
 
     /// <summary>The answer to a change that must not be applied; null if the change is new.</summary>
     /// <param name="revision">
@@ -53,6 +58,7 @@ internal sealed class ClientSessions
         return change.Sequence == last.Change.Sequence ? last.Result : Expired;
     }
 
+    /// <summary>Stores a session's last result, and expires the longest idle sessions beyond the limit.</summary>
     public void Keep(SessionResult result, int limit)
     {
         Invariant.That(
@@ -86,8 +92,15 @@ internal sealed class ClientSessions
 
     private void Put(SessionResult result)
     {
-        if (_byId.TryGetValue(IdOf(result.Change), out var session)) Unlink(session);
-        else _byId.Add(IdOf(result.Change), session = new(result));
+        if (_byId.TryGetValue(IdOf(result.Change), out var session))
+        {
+            Unlink(session);
+        }
+        else
+        {
+            session = new(result);
+            _byId.Add(IdOf(result.Change), session);
+        }
         session.Value = result;
         _byRevision.AddLast(session);
         _digest ^= StateDigest.Of(result);

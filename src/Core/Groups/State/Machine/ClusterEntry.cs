@@ -27,6 +27,7 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// </summary>
     internal const string PostgreSql = Prefix + "postgresql/", Archived = "archived", KeptFrom = "kept-from";
 
+    /// <summary>Whether the key is that of one of the cluster's internal entries.</summary>
     public static bool IsMeant(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
 
     /// <summary>

@@ -5,6 +5,10 @@ namespace Ocf.Groups;
 /// <summary>Decides whether a command can be carried out as a whole, before any part of it is.</summary>
 internal static class CommandJudge
 {
+    /// <summary>A UTF-16 character takes at most this many bytes in UTF-8.</summary>
+    private const int MaxBytesPerChar = 3;
+
+    /// <summary>Returns <c>Done</c> if the command can be carried out, and otherwise the reason to refuse it.</summary>
     public static StateOutcome Judge(StateMachine machine, StateCommand command, StateEditor editor)
     {
         Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
@@ -18,30 +22,34 @@ internal static class CommandJudge
         {
             var action = command.Actions[i];
             if (!action.Adds) continue;
-            added += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * 3 + action.Data.Bytes.Length;
+            added += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * MaxBytesPerChar
+                + action.Data.Bytes.Length;
             if (machine.Find(action.Key) is not { } entry) continue;
             if (action.Kind == StateActionKind.Add && StateValue.SumOf(entry, action) is null)
                 return StateOutcome.NoSum;
             var canWait = action is { Kind: StateActionKind.Hold, IsExclusive: true } && entry.IsExclusive;
-            if (entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold) return StateOutcome.Held;
+
+            // A held entry can only be waited for, and a permanent entry cannot be held.
+            var isBlocked = entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold;
+            if (isBlocked) return StateOutcome.Held;
             var isFull = entry.Waiting.Count == StateLimits.Waiting || entry.CountBytes() + added > StateLimits.Command;
             if (canWait && isFull) return StateOutcome.Full;
         }
 
-        // Level 2 uses only this estimate, so it refuses even to replace a value when the state is full.
+        // Protocol level 2 uses only the estimate of the added bytes, so it refuses even to replace a value when the state is full.
         var fits = added == 0 || added <= editor.Room || command.IsDecision
             || (machine.Level >= FeatureLevel.StateReserves && machine.Room.Fits(PredictChanges(machine, command)));
         return fits ? StateOutcome.Done : StateOutcome.Full;
     }
 
     /// <summary>
-    /// Predicts the effect of a command on space: returns each entry that it names, before and at its largest possible
-    /// size after.
+    /// Predicts the effect of a command on space. For each key that the command names, returns the current entry and the largest entry that the command can leave.
     /// </summary>
     public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(
         StateMachine machine, StateCommand command)
     {
         var changes = new List<(StateEntry?, StateEntry?)>();
+        // Only the last action on each key counts.
         foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
         {
             var known = machine.Find(action.Key);

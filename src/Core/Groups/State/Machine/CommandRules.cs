@@ -19,8 +19,12 @@ internal static class CommandRules
         {
             var action = command.Actions[i];
             var endsIncarnation = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
-            if (endsIncarnation ? hasCaller || action.Life == 0 : !hasCaller || !Allow(action, command, machine))
-                return false;
+
+            // Only the leader ends an incarnation, and every other action needs a caller.
+            var isValid = endsIncarnation
+                ? !hasCaller && action.Life != 0
+                : hasCaller && Allow(action, command, machine);
+            if (!isValid) return false;
         }
 
         return true;

@@ -11,7 +11,7 @@ namespace Ocf.Groups;
 [Wire]
 public readonly partial record struct LogPoint(ulong Term, ulong Position) : IComparable<LogPoint>
 {
-    /// <summary>No position reaches it, so that sums do not overflow.</summary>
+    /// <summary>An upper bound that no valid position reaches, so that sums of positions do not overflow.</summary>
     internal const ulong Limit = 1UL << 62;
 
     /// <summary>Compares by term, then by position, as Raft does to find the more up-to-date of two logs.</summary>

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>No key with that prefix was removed after that revision.</summary>
+/// <summary>States that no key with the prefix was removed after the revision.</summary>
 [Wire]
 internal readonly partial record struct RemovalMark([Max(StateLimits.Key)] string Prefix, ulong Revision);
 
@@ -20,6 +20,7 @@ internal sealed class RemovalMarks
 {
     public const int Most = 64;
 
+    /// <summary>The largest size of the stored marks. A character takes up to three bytes.</summary>
     public const int MaxBytes = Most * (3 * LongestPrefix + StateLimits.Overhead);
 
     private const int LongestPrefix = 48;
@@ -65,13 +66,15 @@ internal sealed class RemovalMarks
     private static string Cut(string key, int length) =>
         key[..(length > 0 && char.IsHighSurrogate(key[length - 1]) ? length - 1 : length)];
 
+    /// <summary>Records a removal in the mark that covers the key, or else in a new mark.</summary>
     private void Add(string key, ulong revision)
     {
         var at = 0;
         while (at < _marks.Count && string.CompareOrdinal(_marks[at].Prefix, key) <= 0) at++;
-        if (at > 0 && _marks[at - 1] is var (known, last) && Covers(known, key))
+        if (at > 0 && Covers(_marks[at - 1].Prefix, key))
         {
-            _marks[at - 1] = new RemovalMark(known, Math.Max(last, revision));
+            var covering = _marks[at - 1];
+            _marks[at - 1] = new RemovalMark(covering.Prefix, Math.Max(covering.Revision, revision));
             return;
         }
 
@@ -81,8 +84,12 @@ internal sealed class RemovalMarks
             return;
         }
 
-        for (; at < _marks.Count && Covers(key, _marks[at].Prefix); _marks.RemoveAt(at))
+        // The new mark absorbs the marks of longer prefixes that it covers.
+        while (at < _marks.Count && Covers(key, _marks[at].Prefix))
+        {
             revision = Math.Max(revision, _marks[at].Revision);
+            _marks.RemoveAt(at);
+        }
         _marks.Insert(at, new RemovalMark(key, revision));
         if (_marks.Count == Most) MergeClosest();
     }
@@ -96,11 +103,14 @@ internal sealed class RemovalMarks
         var closest = 0;
         var longest = -1;
         for (var i = 1; i < _marks.Count; i++)
-            if (_marks[i].Prefix.AsSpan().CommonPrefixLength(_marks[i - 1].Prefix) is var common && common > longest)
-            {
-                closest = i;
-                longest = common;
-            }
+        {
+            var common = _marks[i].Prefix.AsSpan().CommonPrefixLength(_marks[i - 1].Prefix);
+            if (common <= longest) continue;
+            closest = i;
+            longest = common;
+        }
+
+        // The mark of the common prefix absorbs both marks, and gets the later of their revisions.
         Add(Cut(_marks[closest].Prefix, longest), revision: 0);
         Invariant.That(_marks.Count < Most, _marks.Count);
     }

@@ -29,15 +29,21 @@ public sealed record SessionWithdrawal(ClientCall Call, string Key) : Event;
 public sealed partial record SessionCall(
     SessionStep Step, ulong Session, ulong About = 0, [Max(StateLimits.Data)] Payload Data = default);
 
+/// <summary>The kinds of event in a session.</summary>
 public enum SessionStep
 {
     Open,
+
+    /// <summary>The client makes a request in its open session.</summary>
     Act,
 
     /// <summary>The client has stopped waiting for the answer to a request.</summary>
     Cancel,
 
+    /// <summary>The client has closed the session.</summary>
     Leave,
+
+    /// <summary>The client has died, or its node can no longer serve the session.</summary>
     Die,
 
     /// <summary>The timer of the session has run out.</summary>
@@ -94,6 +100,7 @@ public enum RefusalReason
 /// <summary>An instruction from a procedure to the node of a client.</summary>
 internal abstract record SessionNotice(ProgramCall To);
 
+/// <summary>The node is to pass this answer to its client.</summary>
 internal sealed record SessionAnswer(ProgramCall To, ClientAnswer Answer, bool IsLast) : SessionNotice(To);
 
 /// <summary>Replaces the timer of a session. Only the node of the session measures the time.</summary>
@@ -105,4 +112,5 @@ internal sealed record SessionTimer(ProgramCall To, ulong Revision, TimeSpan Del
 /// <summary>The node of the session is to report each view that has lost some of these nodes.</summary>
 internal sealed record SessionWatch(ProgramCall To, NodeSet Nodes) : SessionNotice(To);
 
+/// <summary>The timer of a session, which the given revision has set.</summary>
 internal sealed record SessionDue(ulong Session, ulong Revision) : Alarm;

@@ -3,9 +3,14 @@ namespace Ocf.Groups;
 /// <summary>Computes hashes of entries, sessions and audit records that are the same on every machine.</summary>
 internal static class StateDigest
 {
+    // Texts are hashed with the 64-bit FNV-1a function, and numbers by multiplying with the golden ratio.
+    private const ulong FnvOffsetBasis = 14695981039346656037UL;
+    private const ulong FnvPrime = 1099511628211UL;
+    private const ulong GoldenRatio = 0x9e3779b97f4a7c15UL;
+
     public static ulong Of(StateEntry entry)
     {
-        var hash = Add(Add(hash: 14695981039346656037UL, entry.Key), entry.Value);
+        var hash = Add(Add(FnvOffsetBasis, entry.Key), entry.Value);
         hash = Add(Add(hash, entry.Created), entry.Changed);
         hash = Add(hash, entry.Holder ?? default);
         foreach (var (caller, value) in entry.Waiting) hash = Add(Add(hash, caller), value);
@@ -13,7 +18,7 @@ internal static class StateDigest
         return entry.Type == StateType.Text ? hash : Add(hash, (ulong)entry.Type);
     }
 
-    public static ulong Of(string text) => Add(hash: 14695981039346656037UL, text);
+    public static ulong Of(string text) => Add(FnvOffsetBasis, text);
 
     public static ulong Of(SessionResult session)
     {
@@ -35,11 +40,11 @@ internal static class StateDigest
         Add(Add(Add(hash, caller.Node.Packed), caller.Life), caller.Number);
 
     private static ulong Add(ulong hash, ulong number) =>
-        unchecked((hash ^ number) * 0x9e3779b97f4a7c15UL ^ hash >> 29);
+        unchecked(((hash ^ number) * GoldenRatio) ^ (hash >> 29));
 
     private static ulong Add(ulong hash, string text)
     {
-        foreach (var letter in text) hash = unchecked((hash ^ letter) * 1099511628211UL);
+        foreach (var letter in text) hash = unchecked((hash ^ letter) * FnvPrime);
         return Add(hash, (ulong)text.Length);
     }
 }

@@ -46,6 +46,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
 
     public StateEntry? Find(string key) => machine.Find(key);
 
+    /// <summary>Returns the entries whose keys have the prefix, in the order of their keys.</summary>
     public IEnumerable<StateEntry> Below(string prefix) => machine.Select(prefix, isPrefix: true);
 
     /// <inheritdoc cref="StateEntries.Below"/>
@@ -76,6 +77,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
         if (Find(key) is { } entry) machine.PassOn(entry, StateChangeReason.Removed);
     }
 
+    /// <summary>Runs the procedure that owns the call's key. The call is invalid if the key has no owner.</summary>
     public StateResult Call(StateAction call, ProgramCall caller)
     {
         Invariant.That(call.IsCall && Revision > 0, Revision);

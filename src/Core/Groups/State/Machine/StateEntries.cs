@@ -20,14 +20,20 @@ internal sealed class StateEntries
 
     public IEnumerable<StateEntry> All => Below("");
 
-    public StateEntry? Find(string key) => PlaceOf(key) is (var page, >= 0 and var index) ? _pages[page][index] : null;
+    public StateEntry? Find(string key)
+    {
+        var (page, index) = PlaceOf(key);
+        return index >= 0 ? _pages[page][index] : null;
+    }
 
     /// <summary>Enumerates the entries whose keys have the prefix. No key may be added or removed meanwhile.</summary>
     /// <param name="from">The key at which to start. It must have the prefix too.</param>
     public IEnumerable<StateEntry> Below(string prefix, string? from = null)
     {
-        var (count, (page, index)) = (Count, PlaceOf(from ?? prefix));
-        for (index = index < 0 ? ~index : index; page < _pages.Count; page++, index = 0)
+        var count = Count;
+        var (page, index) = PlaceOf(from ?? prefix);
+        if (index < 0) index = ~index;
+        for (; page < _pages.Count; page++, index = 0)
             for (; index < _pages[page].Count; index++)
             {
                 if (!_pages[page][index].Key.StartsWith(prefix, StringComparison.Ordinal)) yield break;
@@ -53,6 +59,8 @@ internal sealed class StateEntries
         entries.Insert(~index, entry);
         Count++;
         if (entries.Count < MaxPage) return null;
+
+        // Split the full page in half.
         _pages.Insert(page + 1, entries[(MaxPage / 2)..]);
         entries.RemoveRange(MaxPage / 2, MaxPage / 2);
         return null;
@@ -80,19 +88,22 @@ internal sealed class StateEntries
     /// <summary>The page for a key, and its index there or the complement of the index where it belongs.</summary>
     private (int Page, int Index) PlaceOf(string key)
     {
-        if (_found is (var at, >= 0 and var index) && at < _pages.Count && index < _pages[at].Count
-            && _pages[at][index].Key == key) return _found;
+        var (hintPage, hintIndex) = _found;
+        var isHintInRange = hintIndex >= 0 && hintPage < _pages.Count && hintIndex < _pages[hintPage].Count;
+        if (isHintInRange && _pages[hintPage][hintIndex].Key == key) return _found;
         // The last page that does not begin after the key. The first page also takes the keys before its own.
         var page = 0;
         var last = _pages.Count - 1;
         while (page < last)
         {
             var middle = (page + last + 1) / 2;
-            (page, last) = string.CompareOrdinal(_pages[middle][0].Key, key) <= 0 ? (middle, last) : (page, middle - 1);
+            if (string.CompareOrdinal(_pages[middle][0].Key, key) <= 0) page = middle;
+            else last = middle - 1;
         }
 
         Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0, _pages[page].Count, Count);
-        return _found = (page, Search(_pages[page], key));
+        _found = (page, Search(_pages[page], key));
+        return _found;
     }
 
     private static int Search(List<StateEntry> sorted, string key)
@@ -104,7 +115,8 @@ internal sealed class StateEntries
             var middle = (low + high) / 2;
             var order = string.CompareOrdinal(sorted[middle].Key, key);
             if (order == 0) return middle;
-            (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
+            if (order < 0) low = middle + 1;
+            else high = middle - 1;
         }
 
         return ~low;

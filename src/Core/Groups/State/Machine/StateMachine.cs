@@ -26,13 +26,15 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly StateProcedure[] _procedures = [.. procedures];
     private readonly ClientSessions _sessions = new();
     private readonly StateEntries _entries = new();
+
+    // The results of commands by their idempotency key, and the same results in the order of their eviction.
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
     private readonly List<AuditRecord> _audited = [];
     private readonly List<AuditRecord> _forgotten = [];
 
-    // Indexed by node. The array can grow, because the state may know nodes that this node's configuration lacks.
+    // The last applied request of each node, by node index. The array can grow, because the state may know nodes that this node's configuration lacks.
     private ProgramCall[] _callers = new ProgramCall[8];
 
     // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
@@ -55,6 +57,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public int Sessions => _sessions.Count;
 
+    /// <summary>The accounting of the space that the entries take.</summary>
     public StateRoom Room => field ??= new StateRoom(OwnerOf);
 
     /// <summary>The approximate size of all entries, in bytes.</summary>
@@ -79,13 +82,17 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public IReadOnlyList<StateProcedure> Procedures => _procedures;
 
+    /// <summary>Returns the procedure that owns the key; null if none does.</summary>
     public StateProcedure? OwnerOf(string key)
     {
         if (key == _lastOwned.Key) return _lastOwned.Owner;
         _lastOwned = (key, null);
         foreach (var procedure in _procedures)
-            if (procedure.Owns(key))
-                return _lastOwned.Owner = procedure;
+        {
+            if (!procedure.Owns(key)) continue;
+            _lastOwned.Owner = procedure;
+            return procedure;
+        }
         return null;
     }
 
@@ -149,6 +156,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         return command.Once != "" && _results.TryGetValue(command.Once, out var known) ? known : null;
     }
 
+    /// <summary>Applies the next log entry. A retry changes nothing, and gets the result of the first attempt.</summary>
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term, entry.At, At);
@@ -170,6 +178,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 CarryOut(command.Actions[i], entry.Caller ?? default);
         if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
             result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
+
+        // An entry without a caller is the leader's own, and only releases what the clients of lost nodes have held.
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
         if (_changes.Count > 0) editor.ReportChanged(_procedures, entry);
         Remember(command, result);
@@ -324,11 +334,16 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         }
     }
 
+    /// <summary>Drops the entry's waiters whose requests have ended, and releases it if the holder's has.</summary>
     private void Release(StateEntry? entry, Predicate<ProgramCall> isOver, StateChangeReason reason)
     {
         if (entry?.Holder is not { } holder) return;
         var waiting = entry.Waiting.Where(each => !isOver(each.Caller)).ToArray();
-        if (waiting.Length < entry.Waiting.Count) Put(entry = entry with { Waiting = waiting });
+        if (waiting.Length < entry.Waiting.Count)
+        {
+            entry = entry with { Waiting = waiting };
+            Put(entry);
+        }
         if (isOver(holder)) PassOn(entry, reason);
     }
 
@@ -357,8 +372,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             [.. entry.Waiting.Skip(1)]), reason);
     }
 
-    public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set) =>
-        _changes.Add(new StateChange(entry.Key, Replace(entry), entry, reason));
+    /// <summary>Stores an entry, and records that in <c>Changes</c>.</summary>
+    public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set)
+    {
+        var before = Replace(entry);
+        _changes.Add(new StateChange(entry.Key, before, entry, reason));
+    }
 
     public void Audit(AuditRecord record)
     {
@@ -388,6 +407,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _callers[caller.Node.Index] = caller;
     }
 
+    /// <param name="sign">1 for an added entry, -1 for a removed one.</param>
     private void Account(StateEntry entry, int sign)
     {
         if (entry.Holder is not null) _held += sign;
@@ -401,8 +421,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (command.Session is { } session)
             _sessions.Keep(new SessionResult(session, At.Position, result), command.MaxSessions);
         else if (command.Once != "") Keep(new KeptResult(command.Once, result));
-        if (_resultsInOrder.Count > (Level < FeatureLevel.ClientSessions ? MaxResultsAtLevel2 : MaxResults))
-            _results.Remove(_resultsInOrder.Dequeue().Once);
+        var maxResults = Level < FeatureLevel.ClientSessions ? MaxResultsAtLevel2 : MaxResults;
+        if (_resultsInOrder.Count <= maxResults) return;
+        var oldest = _resultsInOrder.Dequeue();
+        _results.Remove(oldest.Once);
     }
 
     private void Keep(KeptResult kept)

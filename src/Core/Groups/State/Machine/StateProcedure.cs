@@ -21,6 +21,7 @@ public abstract class StateProcedure
     /// <summary>Whether this procedure owns the key. Clients can only read such entries.</summary>
     internal abstract bool Owns(string key);
 
+    /// <summary>Carries out a call on one of the procedure's keys.</summary>
     internal abstract StateResult Call(StateEditor state, StateAction call);
 
     /// <summary>
@@ -36,7 +37,7 @@ public abstract class StateProcedure
     /// <summary>The reserve for one of its entries; null if the entry takes shared room.</summary>
     internal virtual StateReserve? ReserveOf(string key) => null;
 
-    /// <summary>See <see cref="StateCommand.QuorumOf"/>. The question changes nothing.</summary>
+    /// <summary>Whether the group with this key has quorum, for <see cref="StateCommand.QuorumOf"/>. Must change nothing.</summary>
     internal virtual bool HasQuorum(StateEditor state, string key) => false;
 
     /// <summary>

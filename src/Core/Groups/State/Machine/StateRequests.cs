@@ -4,7 +4,7 @@ namespace Ocf.Groups;
 
 /// <summary>A client writes to the replicated state, or to the keys under <c>local/</c> of this node.</summary>
 /// <param name="Conditions">Preconditions. If one fails, nothing is written.</param>
-/// <param name="Once">See <see cref="StateCommand"/>.</param>
+/// <param name="Once">An idempotency key, or empty; see <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The timeout within which the request is answered, at most an hour.</param>
 [Wire(10, 16), Since(2), ReleasedAt(2)]
 public sealed partial record ChangeState(
@@ -28,6 +28,8 @@ public sealed partial record ChangeState(
     public StateCommand ToCommand()
     {
         StateAction[] actions = [.. Writes.Select(StateValue.ActionOf).OfType<StateAction>()];
+
+        // Every write must convert to an action, and an addition must be the only write to its key.
         var isSound = actions.Length == Writes.Count
             && Writes.All(write => !write.IsAdded || Writes.Count(other => other.Key == write.Key) == 1);
         return new StateCommand(Conditions, isSound ? actions : [], Once, Author, Session: Session);
@@ -155,5 +157,6 @@ public enum HoldState
 [Wire(10, 21), Since(2)]
 public sealed partial record HoldTold(HoldState State, ulong Token, StateOutcome Outcome) : ClientAnswer
 {
+    /// <summary>Whether the answer takes the entry away from its holder.</summary>
     internal override bool IsRevocation => Outcome == StateOutcome.Unavailable;
 }

@@ -35,6 +35,7 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         new(ClusterEntry.Prefix, 1 << 20),
     ];
 
+    // By the name of a reserve: the bytes of the entries that belong to it, including those that exceed it.
     private readonly SortedDictionary<string, int> _used = new(StringComparer.Ordinal);
     private int _reserved;
 
@@ -53,10 +54,14 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         Bytes += sign * bytes;
         if (ReserveOf(entry) is not { } reserve) return;
         if (ReferenceEquals(reserve, Elections))
-            bytes = CountCandidate(
-                entry.Key, entry.Value) + entry.Waiting.Sum(each => CountCandidate(key: "", each.Value));
+        {
+            bytes = CountCandidate(entry.Key, entry.Value)
+                + entry.Waiting.Sum(each => CountCandidate(key: "", each.Value));
+        }
+
         var before = _used.GetValueOrDefault(reserve.Name);
-        var after = _used[reserve.Name] = before + sign * bytes;
+        var after = before + sign * bytes;
+        _used[reserve.Name] = after;
         _reserved += Math.Min(after, reserve.Bytes) - Math.Min(before, reserve.Bytes);
         Invariant.That(after >= 0 && _reserved <= Bytes, after, _reserved, Bytes);
     }
@@ -67,6 +72,8 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
     public bool Fits(IReadOnlyList<(StateEntry? Before, StateEntry? After)> changes)
     {
         var limit = Math.Max(StateLimits.Total, SharedAt(FeatureLevel.StateReserves));
+
+        // Account for the changes on trial, and then undo that.
         foreach (var (before, after) in changes) Replace(before, after);
         var fits = SharedAt(FeatureLevel.StateReserves) <= limit;
         foreach (var (before, after) in changes) Replace(after, before);
@@ -80,10 +87,11 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         _reserved = 0;
     }
 
-    private static int CountCandidate(string key, string text) =>
-        Encoding.UTF8.GetByteCount(text) is <= MaxCandidateText and var bytes
-            ? StateLimits.Overhead + Encoding.UTF8.GetByteCount(key) + bytes
-            : 0;
+    private static int CountCandidate(string key, string text)
+    {
+        var textBytes = Encoding.UTF8.GetByteCount(text);
+        return textBytes <= MaxCandidateText ? StateLimits.Overhead + Encoding.UTF8.GetByteCount(key) + textBytes : 0;
+    }
 
     private void Replace(StateEntry? before, StateEntry? after)
     {

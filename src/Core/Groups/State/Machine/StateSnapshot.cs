@@ -24,8 +24,13 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             digest ^= StateDigest.Of(entry);
         }
 
+        // The idempotency keys of the results must be unique too.
         keys.Clear();
-        if (!Chunks.SelectMany(chunk => chunk.Results).All(result => keys.Add(result.Once))) return false;
+        foreach (var keyedResult in Chunks.SelectMany(chunk => chunk.Results))
+        {
+            var isUnique = keys.Add(keyedResult.Once);
+            if (!isUnique) return false;
+        }
         SessionPiece[] sessions = [.. Chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>()];
         foreach (var result in sessions.SelectMany(chunk => chunk.Results))
         {
@@ -42,7 +47,8 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             trail.Add(record);
         }
 
-        return (digest ^ trail.Digest ^ (sessions is [.., var last] ? last.Horizon : 0)) == Head.Digest;
+        var horizon = sessions is [.., var last] ? last.Horizon : 0;
+        return (digest ^ trail.Digest ^ horizon) == Head.Digest;
     }
 }
 

@@ -30,6 +30,7 @@ internal static class StateValue
     /// </summary>
     public static StateAction? ActionOf(StateWrite write) => write switch
     {
+        // The parts of a write are its key, text, bytes and integer, and whether the integer is added.
         (var key, null, null, { } number, var isAdded) => new StateAction(
             isAdded ? StateActionKind.Add : StateActionKind.Set, key, TextOf(number), Type: StateType.Integer),
         (var key, null, { } bytes, null, false) => new StateAction(

@@ -21,13 +21,18 @@ internal sealed partial record ChangeStateFor(
 
     public override ClientAccess Needs => ClientAccess.Use;
 
-    public string? Objection =>
-        TimeToLive < TimeSpan.FromMilliseconds(1) || TimeToLive > TimeLeft.Longest
-            ? "a time to live is from 1 ms to 365 days"
-        : Writes.Any(write => ClusterEntry.IsMeant(write.Key) || IsLocal(write.Key))
-            || Conditions.Any(condition => IsLocal(condition.Key))
-            ? "the keys of cluster/ and local/ cannot have a time to live"
-        : null;
+    /// <summary>Why the request is invalid; null if it is valid.</summary>
+    public string? Objection
+    {
+        get
+        {
+            if (TimeToLive < TimeSpan.FromMilliseconds(1) || TimeToLive > TimeLeft.Longest)
+                return "a time to live is from 1 ms to 365 days";
+            var hasReservedKey = Writes.Any(write => ClusterEntry.IsMeant(write.Key) || IsLocal(write.Key))
+                || Conditions.Any(condition => IsLocal(condition.Key));
+            return hasReservedKey ? "the keys of cluster/ and local/ cannot have a time to live" : null;
+        }
+    }
 
     public StateCommand ToCommand()
     {
