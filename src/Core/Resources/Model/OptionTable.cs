@@ -15,6 +15,8 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
 
     public IReadOnlyList<ResourceOption<TOwner>> Options => _options;
 
+    /// <summary>Declares an option, and returns this table for chaining.</summary>
+    /// <param name="with">Returns a copy of the record with the option set.</param>
     /// <param name="isListed">Replaces the rule of <see cref="ResourceOption{TOwner}.IsListed"/>.</param>
     public OptionTable<TOwner> Add<TValue>(
         string name, OptionType<TValue> type, Func<TOwner, TValue> get, Func<TOwner, TValue, TOwner> with,

@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// <c>CloneOptions</c> can run on several nodes. <c>FailurePolicy</c>, <c>WatchOptions</c> and <c>ProcessOptions</c>
 /// hold related options, and <c>ResourceOptions</c> declares those with a single value.
 /// </remarks>
-/// <param name="Index">Its place in <c>ClusterConfiguration.Resources</c>.</param>
+/// <param name="Index">Its position in <c>ClusterConfiguration.Resources</c>.</param>
 /// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
 /// <param name="FailureTimeout">How long a failure counts; zero for ever.</param>
 public sealed record Resource(
@@ -30,8 +30,11 @@ public sealed record Resource(
     /// <summary>
     /// Whether a monitor, a passive watch or a missing heartbeat detects the resource's failure in every role.
     /// </summary>
-    public bool IsWatched => Monitor > TimeSpan.Zero || Watch.IsPassive || Watch.HeartbeatTimeout > TimeSpan.Zero
-        || Watch.Has(MonitorRole.Started) || (Watch.Has(MonitorRole.Promoted) && Watch.Has(MonitorRole.Unpromoted));
+    public bool IsWatched =>
+        Monitor > TimeSpan.Zero || Watch.IsPassive || Watch.HeartbeatTimeout > TimeSpan.Zero || HasMonitorForEveryRole;
+
+    private bool HasMonitorForEveryRole =>
+        Watch.Has(MonitorRole.Started) || (Watch.Has(MonitorRole.Promoted) && Watch.Has(MonitorRole.Unpromoted));
 
     /// <summary>Whether the resource can be live-migrated to another node (<c>allow-migrate</c>).</summary>
     public bool AllowsMigration { get; init; }

@@ -51,12 +51,12 @@ internal static class ResourceOptions
             Id: "",
             Agent: "",
             Parameters: [],
-            TimeSpan.FromSeconds(10),
-            Timeout,
-            Timeout,
-            Timeout,
+            Monitor: TimeSpan.FromSeconds(10),
+            StartTimeout: Timeout,
+            StopTimeout: Timeout,
+            MonitorTimeout: Timeout,
             MigrationThreshold: 0,
-            TimeSpan.Zero);
+            FailureTimeout: TimeSpan.Zero);
 
     public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>(section: "", Defaults)
         .Add(
@@ -176,8 +176,8 @@ internal static class ResourceOptions
             "cgroup", Flag, it => it.HasCgroup, (it, value) => it with { HasCgroup = value },
             "A timeout and a stop also end processes that have left the session of the agent.")
         .Add(
-            "at-once", new NumberType(Least: 1, int.MaxValue), it =>
-                it.AtOnce, (it, value) => it with { AtOnce = value },
+            "at-once", new NumberType(Least: 1, int.MaxValue), it => it.AtOnce,
+            (it, value) => it with { AtOnce = value },
             "An action waits while so many ordered actions of the same agent are under way on its node. All "
             + "services of systemd count as one agent, and so do all init scripts.");
 

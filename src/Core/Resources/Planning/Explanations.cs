@@ -102,7 +102,9 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         for (var i = 0; i < Math.Min(chain.Count, MaxChain); i++)
         {
             var colocations = rules.WithDependent(chain[i]).Where(rule => rule is { IsApart: false, IsOrder: false });
-            chain.AddRange(colocations.SelectMany(rule => rule.Primaries).Where(role => visited.Add(role.Index)));
+            foreach (var primary in colocations.SelectMany(rule => rule.Primaries))
+                if (visited.Add(primary.Index))
+                    chain.Add(primary);
         }
 
         return chain.Where(role => role.IsPromoted);

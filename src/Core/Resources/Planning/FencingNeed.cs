@@ -12,6 +12,7 @@ namespace Ocf.Resources;
 /// </summary>
 public static class FencingNeed
 {
+    /// <summary>Adds to the plan the nodes to fence, and classifies the absent nodes.</summary>
     public static void Find(in Situation situation, Plan plan)
     {
         foreach (var node in situation.Configuration.AllNodes - situation.Members)
@@ -50,6 +51,7 @@ public static class FencingNeed
         var withoutTies = situation.Quorum with { Claimants = NodeSet.Empty };
         var mayFenceBack = Authority.WouldManage(nodes, withoutTies, configuration);
         if (nodes.Overlaps(situation.Members) || !mayFenceBack) return TimeSpan.Zero;
+        // The priorities of the groups that run on members, minus those of the groups that do not.
         var lead = 0L;
         foreach (var group in configuration.Groups)
         {
@@ -87,6 +89,7 @@ public static class FencingNeed
     private static NodeSet Unstoppable(in Situation situation)
     {
         Invariant.That(situation.Members.Contains(situation.Condemned));
+        // A member that an earlier plan wanted fenced stays so until it has reported again.
         var nodes = situation.Condemned - situation.Reported;
         for (var group = 0; group < situation.Configuration.Groups.Count; group++)
         {

@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class LiveMigration
 {
+    /// <summary>Edits the actions that are due: fills in the peers, and adds or holds back steps as a migration needs.</summary>
     public static void Complete(List<PlannedAction> next, in Situation situation, StepsAhead steps)
     {
         // Otherwise a resource that may be arriving somewhere would be overlooked.
@@ -16,7 +17,11 @@ internal static class LiveMigration
         for (var i = 0; i < next.Count; i++)
         {
             var step = next[i];
-            if (IsOfClone(step.Resource, situation) && !IsItsTurn(step, situation, steps)) next.RemoveAt(i--);
+            if (IsOfClone(step.Resource, situation) && !IsItsTurn(step, situation, steps))
+            {
+                next.RemoveAt(i);
+                i--;
+            }
             else if (step.Action == AgentAction.MigrateTo) next[i] = Leave(step, situation, steps);
             else if (step.Action == AgentAction.MigrateFrom)
                 next[i] = step with { Peer = SourceOf(step.Resource, situation) };
@@ -51,6 +56,7 @@ internal static class LiveMigration
         return remains.IsEmpty && steps.NodesAwaiting(AgentAction.MigrateTo, resource).Lowest == step.Node;
     }
 
+    /// <summary>Returns the <c>migrate_to</c> step with its target, or the step that must prepare the target first.</summary>
     private static PlannedAction Leave(in PlannedAction step, in Situation situation, StepsAhead steps)
     {
         var arrivals = steps.NodesAwaiting(AgentAction.MigrateFrom, step.Resource);

@@ -23,7 +23,8 @@ internal sealed class NodeLoad
             || situation.Table[node, step.Resource].State != ResourceState.Stopped) return true;
         if (!_free.TryGetValue(node.Index, out var free))
         {
-            _free[node.Index] = free = new(StringComparer.Ordinal);
+            free = new(StringComparer.Ordinal);
+            _free[node.Index] = free;
             foreach (var (name, amount) in cluster.Nodes[node.Index].Utilization) free[name] = amount;
             foreach (var each in cluster.Resources)
                 if (situation.Table[node, each.Index].State != ResourceState.Stopped
@@ -34,6 +35,7 @@ internal sealed class NodeLoad
         return needs.All(need => need.Value <= 0 || need.Value <= free.GetValueOrDefault(need.Key));
     }
 
+    /// <summary>Subtracts the resource's needs from the node's free capacity, if that has been computed.</summary>
     public void Add(Resource resource, NodeId node)
     {
         if (!_free.TryGetValue(node.Index, out var free)) return;

@@ -22,7 +22,7 @@ internal sealed class OrderGuard(SchedulerModel model)
 
     public void BeginBatch() => _batch.Clear();
 
-    /// <summary>Notes a step that has passed all checks.</summary>
+    /// <summary>Records a step that has passed all checks.</summary>
     public void Admit(in PlannedAction step)
     {
         var isEnd = step.Action is AgentAction.Stop or AgentAction.Demote;
@@ -110,6 +110,7 @@ internal sealed class OrderGuard(SchedulerModel model)
     private NodeSet NodesServed(OrderNeed need, ResourceRole provider, NodeId node, in Situation situation)
     {
         if (need.IsLocal) return NodeSet.Of(node);
+        // No user has to end if another instance of a provider remains.
         foreach (var other in need.Providers)
             if (!(Remaining(other, situation) - (other == provider ? NodeSet.Of(node) : NodeSet.Empty)).IsEmpty)
                 return NodeSet.Empty;

@@ -4,19 +4,25 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Fits the stops of orphans into a plan (paper 4.7). The scheduler knows only what is configured, so the order comes
-/// from the <see cref="Dependencies"/> that each orphan had: it stops after those of its dependents that stop too, and
-/// before its prerequisites.
+/// Fits the stops of orphans (resources that run, but are no longer configured) into a plan (paper 4.7). The scheduler knows only what is configured, so the order comes from the <see cref="Dependencies"/> that each orphan had: it stops after those of its dependents that stop too, and before its prerequisites.
 /// </summary>
 internal sealed class OrphanPlan
 {
     private readonly Situation _situation;
     private readonly Plan _plan;
+
+    // The role indexes of the configured resources that depend on an ending orphan, and so must end first.
     private readonly SortedSet<int> _usersToEnd;
+
+    // The orphans that the cluster is going to stop.
     private readonly Orphan[] _ending;
+
+    // Ids: what the orphans depend on, the orphans with a promoted instance, and those that may be migrating.
     private readonly SortedSet<string> _needed;
     private readonly SortedSet<string> _promoted;
     private readonly SortedSet<string> _departing;
+
+    // Whether HoldSteps has removed a stop or demotion from the plan.
     private bool _holdsStop;
 
     public OrphanPlan(Situation situation, Plan plan)
@@ -144,6 +150,7 @@ internal sealed class OrphanPlan
             && _plan.Obstacles[SchedulerModel.Of(_situation.Configuration).GroupOf(resource).Index].IsPassing;
     }
 
+    /// <summary>Whether nothing is planned, under way or awaited, so that no wait can end by itself.</summary>
     private bool IsIdle() => _plan.Actions.Count == 0 && (_plan.Fence | _plan.NotKnownOff).IsEmpty
         && !_ending.Any(each => each.IsBusy) && _situation.Pending.All(each => each is null)
         && _situation.Configuration.Groups.All(group => group.Members.All(each =>

@@ -28,6 +28,7 @@ public sealed class Plan(int groups)
 
     public Obstacle[] Obstacles { get; } = new Obstacle[groups];
 
+    /// <summary>By group: the node on which the plan places it; null for none.</summary>
     public NodeId?[] Targets { get; } = new NodeId?[groups];
 
     /// <summary>Null where there is nothing to schedule yet.</summary>
@@ -45,7 +46,10 @@ public sealed class Plan(int groups)
     {
         Scheduled = null;
         Actions.Clear();
-        Fence = NotKnownOff = AwaitedUnseen = Spared = NodeSet.Empty;
+        Fence = NodeSet.Empty;
+        NotKnownOff = NodeSet.Empty;
+        AwaitedUnseen = NodeSet.Empty;
+        Spared = NodeSet.Empty;
         Array.Clear(Obstacles);
         Array.Clear(Targets);
     }
@@ -53,10 +57,12 @@ public sealed class Plan(int groups)
     internal void Schedule(in Situation situation)
     {
         Invariant.That(Scheduled is null && Actions.Count == 0);
-        Scheduled = _lastScheduled ??= new ScheduledPlan(situation, this);
+        _lastScheduled ??= new ScheduledPlan(situation, this);
+        Scheduled = _lastScheduled;
         Scheduled.Begin(situation);
     }
 
+    /// <summary>Sets the same obstacle for every group.</summary>
     public void Block(Obstacle obstacle) => Array.Fill(Obstacles, obstacle);
 
     /// <summary>Whether there is nothing to do now, and no temporary obstacle to wait for.</summary>

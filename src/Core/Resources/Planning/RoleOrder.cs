@@ -26,8 +26,7 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
         // A node that is to be fenced gets no stop; its instance ends when the node is powered off.
         var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
-            if (AwaitsShutdown(actions[i]) || MeetsRival(actions[i]) || (awaitsNodes && FollowsStop(actions[i]))
-                || DemotionsBefore(actions[i]).Overlaps(plan.Fence))
+            if (MustAlwaysWait(actions[i], awaitsNodes))
                 actions.RemoveAt(i);
 
         // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
@@ -37,9 +36,16 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
                 actions.RemoveAt(i);
     }
 
+    /// <summary>Whether the step must wait even if no other step makes progress.</summary>
+    private bool MustAlwaysWait(PlannedAction step, bool awaitsNodes)
+    {
+        if (AwaitsShutdown(step) || MeetsRival(step)) return true;
+        if (awaitsNodes && FollowsStop(step)) return true;
+        return DemotionsBefore(step).Overlaps(plan.Fence);
+    }
+
     /// <summary>
-    /// Returns the step's wait rank, which is zero if it waits for nothing. If all steps wait, those of the lowest rank
-    /// go first.
+    /// Returns the step's wait rank: 0 if it waits for nothing, 2 for a promotion that waits for a stop or restart, and 1 for a step that waits for the choice or the demotion of a primary. If all steps wait, those of the lowest rank go first.
     /// </summary>
     private int RankOf(in PlannedAction step) =>
         FollowsStop(step) || FollowsRestart(step) ? 2
@@ -90,10 +96,14 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     /// Whether an anti-colocated resource or role is still active on the step's node, and must end first. Placement may
     /// have counted on an end that cannot happen, as after a failed stop, so this wait is unconditional.
     /// </summary>
-    private bool MeetsRival(PlannedAction step) => RivalsOf(step).Any(rival =>
-        _situation.Table[step.Node, rival.Resource] is var status && (rival.IsDemotion
-            ? status.State.HasRole() || status is { IsFailedPrimary: true } or { State: ResourceState.Unknown }
-            : status.State != ResourceState.Stopped));
+    private bool MeetsRival(PlannedAction step) => RivalsOf(step).Any(rival => MayBeActive(rival, step.Node));
+
+    private bool MayBeActive(StopStep rival, NodeId node)
+    {
+        var status = _situation.Table[node, rival.Resource];
+        if (!rival.IsDemotion) return status.State != ResourceState.Stopped;
+        return status.State.HasRole() || status.IsFailedPrimary || status.State == ResourceState.Unknown;
+    }
 
     private IEnumerable<StopStep> RivalsOf(PlannedAction step) =>
         step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect

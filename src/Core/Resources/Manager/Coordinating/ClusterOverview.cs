@@ -11,6 +11,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
 {
+    // These three fields are used only when this node is not the head of the view, which is the member that
+    // coordinates if the view is quorate. They hold the reports requested here, and what was computed from them.
     private readonly MemberReports _own = new(view);
     private Plan? _plan;
     private ActionLimits? _limits;
@@ -39,9 +41,15 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     /// The current situation; null without quorum, or while a member has not reported. A dry run does not wait for the
     /// replicated state.
     /// </summary>
-    public Situation? Now => !view.IsQuorate || !IsWhole ? null
-        : coordinator.Observe(Reports) is var now && now.IsStale ? now
-        : now with { Currency = StateCurrency.Current };
+    public Situation? Now
+    {
+        get
+        {
+            if (!view.IsQuorate || !IsWhole) return null;
+            var situation = coordinator.Observe(Reports);
+            return situation.IsStale ? situation : situation with { Currency = StateCurrency.Current };
+        }
+    }
 
     /// <summary>Discards the reports of the previous view, which are out of date.</summary>
     public void Forget()
@@ -62,6 +70,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         if (IsGathering && !view.IsOutdated) OnWanted(effects);
     }
 
+    /// <summary>Requests fresh reports from the members. <c>ClusterPictureTaken</c> is raised once all have arrived, or at once if there is nothing to request.</summary>
     public void OnWanted(Effects effects)
     {
         if (view.Current is null || view.IsHead)
@@ -126,13 +135,15 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     public string WhyNotAsWanted(ResourceGroup group)
     {
         if (ObstacleOf(group).Kind == ObstacleKind.Disabled) return "";
-        if (WhyNotRunning(group) is not "" and var why) return why;
+        var why = WhyNotRunning(group);
+        if (why != "") return why;
         var situation = coordinator.Observe(Reports);
         if (situation.Preferred[group.Index] is not { } wanted) return "";
         var places = situation.HomesOf(group);
         return places.IsEmpty || places.Contains(wanted) ? "" : Plan.Why.WhyNotMoved(group, places.Lowest, wanted);
     }
 
+    /// <summary>Returns the reasons for and against running the group on each node; empty if the situation is unknown.</summary>
     public IReadOnlyList<PlaceVerdict> WeighPlaces(ResourceGroup group) =>
         Now is { } now ? [.. Explanations.Of(now).Places(group).Select(NameRemoval)] : [];
 

@@ -26,10 +26,18 @@ internal sealed class Coordinator
     private LostNodes _lost;
     private PlacementAttributes _attributes;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
+
+    // The members that the last plan wanted fenced.
     private NodeSet _condemned;
+
+    // The nodes that were known off when this node last had a real quorum.
     private NodeSet _offWithQuorum;
+
+    // Whether orphans (resources that run, but are no longer configured) have yet to be stopped.
     private bool _awaitsOrphans;
     private bool _isPlanOutdated;
+
+    // The ordering constraints of earlier configurations, which still apply until the cluster has settled.
     private PreviousOrder? _previousOrder;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
@@ -73,6 +81,7 @@ internal sealed class Coordinator
 
     public Reprobes Reprobes { get; }
 
+    /// <summary>Tracks the degraded nodes; null unless the configuration moves resources away from them.</summary>
     public DegradedNodes? Degraded => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
     /// <inheritdoc cref="NodesDraining"/>
@@ -156,6 +165,7 @@ internal sealed class Coordinator
         _askAgain.Arm(effects);
     }
 
+    /// <summary>Resets the state for a new view and sends this node's report. The head of the view also requests the reports of all members.</summary>
     public void Begin(View view, Effects effects)
     {
         Invariant.That(view.Id == _view.Current?.Id);
@@ -190,6 +200,7 @@ internal sealed class Coordinator
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
     {
         if (!_view.IsReportFor(from, report.View)) return;
+        // A member that has reported in full now uses another configuration, so its earlier reports are void.
         if (Reports.HasAllResourcesOf(from) && !_view.Understands(report))
         {
             Regather(Configuration, effects);
@@ -216,8 +227,9 @@ internal sealed class Coordinator
         var before = Reports.Table[from, resource];
         Absorb(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
-        if (!report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true)
-            Order(effects);
+        // If the status is the expected progress of the plan, continue with that plan. Otherwise make a new one.
+        var hasAdvanced = !report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true;
+        if (hasAdvanced) Order(effects);
         else InvalidatePlan();
         Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Otherwise a lost request would never be resent.
         Requests.ConfirmKept(effects);
@@ -234,6 +246,7 @@ internal sealed class Coordinator
         InvalidatePlan();
     }
 
+    /// <summary>Repeats every request that is still unanswered, because messages may be lost.</summary>
     public void OnAskAgainDue(AskAgainDue due, Effects effects)
     {
         if (_askAgain.OnDue(due) is not { } view) return;
@@ -422,7 +435,7 @@ internal sealed class Coordinator
         Facts = _attributes.Facts.All, FailedBefore = _attributes.Failures.Bans,
         Tickets = _attributes.Tickets.All, PendingTickets = _attributes.Tickets.Pending,
         AreTicketsKnown = _attributes.Tickets.AreKnown,
-            LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
+        LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
         Currency = Currency, CatchingUp = State.CatchingUp,
         Date = Dates.Date,
         Locks = Locks.All,
@@ -430,9 +443,7 @@ internal sealed class Coordinator
     };
 
     /// <summary>
-    /// Returns the known-off nodes that the plan may rely on. Only a quorum knows whether a node has run again since it
-    /// was off, so a partition that acts without one trusts no fact from before its own start
-    /// (a-restarted-minority-does-not-take-the-others-for-off).
+    /// Returns the known-off nodes that the plan may rely on. Only a quorum knows whether a node has run again since it was off, so a partition that acts without one trusts no fact from before its own start (see the scenario <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
     /// </summary>
     private NodeSet TrustedOff(MemberReports reports) => _view is { IsQuorate: true, Decided.Quorate: false }
         ? Standings.Off & (reports.Seen | _offWithQuorum)

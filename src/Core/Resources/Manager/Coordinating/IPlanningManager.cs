@@ -13,6 +13,7 @@ internal interface IPlanningManager : IManager
 
     Countdowns Countdowns { get; }
 
+    /// <summary>Whether this node has completed its departure from the cluster.</summary>
     bool HasLeft { get; }
 
     /// <inheritdoc cref="Readiness.GivenUp"/>

@@ -12,10 +12,14 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
     // The newest command of each sender. A resent command may cross its veto in transit, and must not consult the
     // clients again, because the operator was told that nothing will be done.
     private readonly List<Order> _orders = [];
+
+    // True from the proposal to leave until the clients have decided.
     private bool _asksClients;
+
+    // Whether the coordinator has asked this node to leave because the quorum is about to end.
     private bool _leavesWithQuorum;
 
-    /// <summary>Of two nodes that both stop the cluster, the one with the lower number leaves last.</summary>
+    /// <summary>Whether a node with a lower number, which is stopping the cluster, waits for this node to leave. Of two nodes that both stop the cluster, the one with the lower number leaves last.</summary>
     public bool IsAwaitedByLowerNode { get; private set; }
 
     public void OnRequest(NodeId from, OperatorRequest request, Effects effects)
@@ -27,6 +31,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         IsAwaitedByLowerNode |= !request.MayBeVetoed && from.Index < view.Self.Index;
         _orders.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
         var known = _orders.Find(each => each.From == from);
+        // Repeat the veto that this command has already received, if any. An empty veto means consent.
         var veto = request.MayBeVetoed && !coordinator.Departure.IsLeaving ? known?.Veto ?? "" : "";
         if (veto != "" || coordinator.Departure.IsLeaving)
         {
@@ -75,21 +80,23 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
     {
         var departure = coordinator.Departure;
         if (departure.AwaitsSpace) return;
-        var restarts = departure.Restarts || !(_asksClients || departure.IsLeaving);
+        var restarts = ShouldRestart();
         LeaveUnasked(effects);
         departure.Restarts = restarts;
         departure.AwaitsSpace = true;
     }
 
+    /// <summary>Leaves without waiting for a coordinator to move this node's resources.</summary>
     public void LeaveAlone(bool mayRestart, Effects effects)
     {
         var departure = coordinator.Departure;
-        var restarts = mayRestart && (departure.Restarts || !(_asksClients || departure.IsLeaving));
+        var restarts = mayRestart && ShouldRestart();
         LeaveUnasked(effects);
         departure.Restarts = restarts;
         departure.GoAlone(effects);
     }
 
+    /// <summary>Begins a leave that the clients are notified of but cannot veto. Cancels any planned restart.</summary>
     public void LeaveUnasked(Effects effects)
     {
         coordinator.Departure.Restarts = false;
@@ -123,6 +130,10 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         if (decided.Veto != "") return;
         coordinator.Departure.Begin(effects);
     }
+
+    /// <summary>Whether the daemon restarts after a forced leave: yes, unless a leave without a restart is already under way.</summary>
+    private bool ShouldRestart() =>
+        coordinator.Departure.Restarts || !(_asksClients || coordinator.Departure.IsLeaving);
 
     private sealed record Order(NodeId From, ViewId View, long Id)
     {

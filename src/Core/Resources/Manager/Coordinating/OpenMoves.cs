@@ -18,7 +18,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
 
     private readonly List<(NodeId From, MoveOutcomeWanted Move)> _asked = [];
 
-    // The switchovers whose candidate this node has seen in its promotion.
+    // The switchovers whose candidate this node has seen in the state Promoting.
     private readonly List<GroupOverride> _attempted = [];
 
     // By database: the revision of its record that this node has last tried to replace.
@@ -62,9 +62,12 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         {
             if (!decisions.TryConfirm(effects) || decisions.State.Overrides.Any(AwaitsPermit)) return;
             foreach (var word in decisions.State.Overrides)
-                if (word.Moving is { } node)
-                    decisions.EndMove(
-                        word, MoveCheck.WhyNotMoved(now, word.Group, node, word.IsMovingAway) is null, effects);
+            {
+                if (word.Moving is not { } node) continue;
+                var hasSucceeded = MoveCheck.WhyNotMoved(now, word.Group, node, word.IsMovingAway) is null;
+                decisions.EndMove(word, hasSucceeded, effects);
+            }
+
             RevokePermits(effects);
             coordinator.OnDecided(effects);
         }
@@ -89,7 +92,10 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
                 || DatabaseOf(word.Group) is not { } database) continue;
             var state = coordinator.Reports.Table[node, database.Index].State;
             if (state == ResourceState.Promoting && !_attempted.Contains(word)) _attempted.Add(word);
-            if (state != ResourceState.Started || !_attempted.Remove(word) || !decisions.TryConfirm(effects)) continue;
+            // A candidate that was promoting and is merely started again has declined.
+            if (state != ResourceState.Started) continue;
+            var wasPromoting = _attempted.Remove(word);
+            if (!wasPromoting || !decisions.TryConfirm(effects)) continue;
             decisions.EndMove(word, hasSucceeded: false, effects);
             coordinator.OnDecided(effects);
             return;
@@ -117,6 +123,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         }
     }
 
+    /// <summary>Writes the permit for a forced promotion of the node into the database's record. A null node revokes the permit.</summary>
     private void Permit(string resource, DatabaseState state, NodeId? node, Effects effects)
     {
         _replaced[resource] = (view.Id, state.Revision);

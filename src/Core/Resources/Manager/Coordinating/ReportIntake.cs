@@ -39,9 +39,7 @@ internal sealed class ReportIntake(
                 coordinator.OnMemberReport(input.From, report, effects);
                 break;
             case MemberReportWanted wanted when view.IsFromMember(input.From, wanted.View):
-                if (input.From == view.Coordinator) coordinator.Confined.Report(effects);
-                else ShareClaimants(input.From, effects);
-                effects.Send(input.From, coordinator.Report(wanted.View));
+                OnMemberReportWanted(input.From, wanted, effects);
                 break;
             case WitnessClaimants claimants when view.IsFromCoordinator(input.From, claimants.View):
                 view.TryUpdateQuorum(new WitnessReached(claimants.View, claimants.Nodes));
@@ -52,12 +50,20 @@ internal sealed class ReportIntake(
             case AskAgainDue due:
                 coordinator.OnAskAgainDue(due, effects);
                 break;
+            // Each of these guards handles its event, and returns whether the plan is affected.
             case ProbesBegun begun when coordinator.Reprobes.OnProbesBegun(input.From, begun):
             case ConfinedNodes confined when coordinator.Confined.Handle(input.From, confined):
             case HeldTooLong { Held: RunAction order } when coordinator.Peers.Withdraw(order):
                 coordinator.InvalidatePlan();
                 break;
         }
+    }
+
+    private void OnMemberReportWanted(NodeId from, MemberReportWanted request, Effects effects)
+    {
+        if (from == view.Coordinator) coordinator.Confined.Report(effects);
+        else ShareClaimants(from, effects);
+        effects.Send(from, coordinator.Report(request.View));
     }
 
     /// <summary>

@@ -16,10 +16,15 @@ internal sealed class SurvivalCalls(ManagerView view)
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MinPollInterval = TimeSpan.FromMilliseconds(5);
 
+    // The unanswered requests, each with the number of the last query sent before it arrived, and with its deadline.
     private readonly Queue<(ClientCall Call, long AskedBefore, Instant Due)> _waiting = new();
+
+    // The copy of the survey. Each report from the coordinator adds at most one node's result.
     private readonly List<NodeSurvival> _results = [];
     private SurvivalReport _last = new(ViewId.None, Number: 0, Survey: 0, WhyUnknown: "", Next: null);
     private long _asked;
+
+    // No further query is sent before this time; null if one may be sent at once.
     private Instant? _busyUntil;
 
     private string? WhyNoSurvey => view switch
@@ -43,11 +48,8 @@ internal sealed class SurvivalCalls(ManagerView view)
 
         switch (input.Event)
         {
-            case GetSurvival { Timeout: var wanted } request:
-                var timeout = wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
-                    : wanted < MaxTimeout ? wanted : MaxTimeout;
-                _waiting.Enqueue((request.Call, _asked, input.Now + timeout));
-                effects.After(timeout, new SurvivalOverdue());
+            case GetSurvival request:
+                OnGetSurvival(input.Now, request, effects);
                 break;
             case SurvivalReport report when report.Number == _asked && view.IsFromCoordinator(input.From, report.View):
                 OnReport(report, effects);
@@ -60,7 +62,16 @@ internal sealed class SurvivalCalls(ManagerView view)
         AnswerDue(input.Now, effects);
         if (_waiting.Count == 0 || (_busyUntil is { } until && input.Now < until)) return;
         _busyUntil = input.Now + view.Configuration.Timing.Token;
-        effects.Send(view.Coordinator, new SurvivalWanted(view.Id, ++_asked, _last.Survey, _results.Count));
+        _asked++;
+        effects.Send(view.Coordinator, new SurvivalWanted(view.Id, _asked, _last.Survey, _results.Count));
+    }
+
+    private void OnGetSurvival(Instant now, GetSurvival request, Effects effects)
+    {
+        var timeout = request.Timeout < MaxTimeout ? request.Timeout : MaxTimeout;
+        if (timeout <= TimeSpan.Zero) timeout = view.Configuration.Timing.Token;
+        _waiting.Enqueue((request.Call, _asked, now + timeout));
+        effects.After(timeout, new SurvivalOverdue());
     }
 
     private void OnReport(SurvivalReport report, Effects effects)
@@ -77,6 +88,7 @@ internal sealed class SurvivalCalls(ManagerView view)
         for (var left = _waiting.Count; left > 0; left--)
         {
             var next = _waiting.Dequeue();
+            // The copy is valid for a request only if the coordinator has answered a query sent after that request.
             var isConfirmed = _last.Number > next.AskedBefore;
             if (WhyNoSurvey is { } why) Answer(next.Call, known: 0, why, effects);
             else if (isConfirmed && IsComplete) Answer(next.Call, _results.Count, _last.WhyUnknown, effects);

@@ -17,7 +17,11 @@ internal sealed class SurvivalSurvey(
     private const long PauseTicks = 2 * TimeSpan.TicksPerMicrosecond;
 
     private readonly List<NodeSurvival> _results = [];
+
+    // The running survey; null if none runs. Each step makes one plan, and yields a node's result or null.
     private IEnumerator<NodeSurvival?>? _work;
+
+    // The inputs from which the results are computed; null before a survey has begun.
     private Inputs? _inputs;
     private long _number;
     private bool _isArmed;
@@ -48,6 +52,7 @@ internal sealed class SurvivalSurvey(
             Arm(effects);
         }
 
+        // Send the first result that the asker lacks. If its copy is of another survey, it lacks all.
         var next = why == "" ? _results.ElementAtOrDefault(wanted.Survey == _number ? wanted.Known : 0) : null;
         effects.Send(from, new SurvivalReport(wanted.View, wanted.Number, _number, why, next));
     }

@@ -18,6 +18,8 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
     // By ticket: the sum of its fail counts, and how often that has grown since its resources last ran.
     private readonly SortedDictionary<string, (long Sum, int Attempts)> _failures = new(StringComparer.Ordinal);
     private TicketUse[]? _raised;
+
+    // The views in which the release of the tickets has begun, and has finished.
     private ViewId _closingIn;
     private ViewId _closedIn;
     private bool _isArmed;
@@ -76,7 +78,9 @@ internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
 
     private void Report(TicketUse[] uses, Effects effects)
     {
-        if (_raised?.SequenceEqual(uses) != true) effects.Raise(new TicketUsesChanged(_raised = uses));
+        if (_raised?.SequenceEqual(uses) == true) return;
+        _raised = uses;
+        effects.Raise(new TicketUsesChanged(uses));
     }
 }
 

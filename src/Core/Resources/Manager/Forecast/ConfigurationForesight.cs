@@ -55,11 +55,12 @@ internal sealed class ConfigurationForesight(
         || !VoteChange.IsBetween(_present, next)
         || !QuorumForecast.IsLostByChange(_present, next, now.Quorum.Rules, now.Members);
 
+    /// <summary>The resources that the change deletes, last first. None in maintenance mode, where nothing is stopped.</summary>
     private IEnumerable<Resource> Deleted => _present.Properties.MaintenanceMode
         ? []
         : _present.Resources.Reverse().ExceptBy(next.Resources.Select(PreviousIndexOf), each => each.Index);
 
-    /// <summary>Treats the steps for <see cref="OrphanRules.UsersToEnd"/> as done, and returns them.</summary>
+    /// <summary>Returns the stops and demotions of the resources that depend on deleted ones (<see cref="OrphanRules.UsersToEnd"/>), and marks them as done in the situation's table.</summary>
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
     {
         var table = Foresight.Settled(settled);
@@ -71,7 +72,7 @@ internal sealed class ConfigurationForesight(
         foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
             foreach (var node in isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource))
             {
-                // Only a failure can demand a demotion alone.
+                // Simulate a failure, because nothing else makes the planner demote a resource without stopping it.
                 var status = table[node, resource];
                 table.Set(node, resource, isPromoted
                     ? status with { Demands = OnFail.Demote, FailCount = Math.Max(status.FailCount, 1) }
@@ -135,6 +136,7 @@ internal sealed class ConfigurationForesight(
     private Situation Describe(ResourceTable table)
     {
         var known = new PlacementAttributes(next);
+        // A renamed resource inherits the promotion scores that were set under its previous id.
         known.Apply(changed with
         {
             Changes =

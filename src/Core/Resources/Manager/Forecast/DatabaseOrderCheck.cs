@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 /// <summary>An operator's command for a database: restart, restore, upgrade, undo or cancel.</summary>
 /// <param name="Id">A random id for the procedure that this command begins.</param>
 /// <param name="Goal">
-/// Null to cancel the open procedure. For an upgrade, its place holds only the settings that change.
+/// Null to cancel the open procedure. For an upgrade, its <c>Place</c> holds only the settings that change.
 /// </param>
 /// <param name="Node">The node that is to be the primary afterwards; empty to let the cluster choose.</param>
 /// <param name="Date">Microseconds since 1970.</param>
@@ -36,6 +36,11 @@ internal sealed class DatabaseOrderCheck(
     Situation now, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
 {
     private const string Data = "data";
+    private const int MaxStandbysListed = 8;
+    private const int MaxParameterLength = 180;
+
+    /// <summary>The first PostgreSQL version from which pg_upgrade can carry replication slots over.</summary>
+    private const int FirstVersionKeepingSlots = 17;
 
     private readonly Resource _resource = now.Configuration.Resources[now.Configuration.FindResource(copies.Id)];
 
@@ -193,7 +198,7 @@ internal sealed class DatabaseOrderCheck(
         var standbys = (copies.Present - primary).Select(node => Step($"restart the standby on {NameOf(node)}"));
         return Begin(new(order.Id, goal, DatabaseStage.Checking, next, copies.Present),
         [
-            .. standbys.Take(8),
+            .. standbys.Take(MaxStandbysListed),
             Step(next == primary
                 ? $"restart the primary on {NameOf(primary)}, which ends its sessions"
                 : $"switch over to {NameOf(next)}, which ends the sessions and restarts {NameOf(primary)}"),
@@ -275,6 +280,7 @@ internal sealed class DatabaseOrderCheck(
         if (given.Version < from.Version)
             return OrderVerdict.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
         var to = Over(given, from);
+        // Both versions may share the configuration, but no other path.
         var shared = to.Parameters.Intersect(from.Parameters).Select(each => each.Split('=', 2))
             .FirstOrDefault(each => each is [not "config", not ""]);
         if (shared is [var key, _])
@@ -290,7 +296,7 @@ internal sealed class DatabaseOrderCheck(
                     Consequence.Outage,
                     $"stop the database until pg_upgrade has copied it on {NameOf(primary)}",
                     IsHarmful: true),
-                .. from.Version < 17 ? AllSlotsLost() : [],
+                .. from.Version < FirstVersionKeepingSlots ? AllSlotsLost() : [],
                 Step($"copy the standbys anew, and keep the data of version {from.Version} on all nodes"),
             ]);
     }
@@ -337,7 +343,8 @@ internal sealed class DatabaseOrderCheck(
         consequences);
 
     private static string Changes(ServerPlace from, ServerPlace to) =>
-        string.Join(' ', to.Parameters.Except(from.Parameters).Select(each => each[..Math.Min(each.Length, 180)]));
+        string.Join(
+            ' ', to.Parameters.Except(from.Parameters).Select(each => each[..Math.Min(each.Length, MaxParameterLength)]));
 
     private static string Span(long microseconds) => (microseconds / 1_000_000) switch
     {

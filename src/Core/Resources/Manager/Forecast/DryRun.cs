@@ -14,6 +14,8 @@ internal sealed class DryRun : IForecastLog
     private readonly Forecast _forecast;
     private readonly bool _isQuorate;
     private readonly List<(int Resource, NodeId Node)> _leftRunning = [];
+
+    // The members that leave cleanly, which affects the quorum differently from a failure.
     private NodeSet _leaving;
 
     /// <param name="supposed">The situation just after the command.</param>
@@ -30,7 +32,7 @@ internal sealed class DryRun : IForecastLog
         foreach (var index in group.Members.Select(member => member.Index))
         foreach (var node in start.Reloading(group, index))
             table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
-        // What is managed again is probed, and a dead instance is then found stopped.
+        // A group that becomes managed again on a node is probed there, and a dead instance is then found stopped.
         foreach (var group in Cluster.Groups.Where(each => start.IsManaged[each.Index]))
         foreach (var node in (before.IsManaged[group.Index] ? before.Maintenance : start.Members) - start.Maintenance)
         foreach (var index in group.Members.Select(member => member.Index))
@@ -175,9 +177,11 @@ internal sealed class DryRun : IForecastLog
     private bool HasQuorum(NodeSet members)
     {
         var gone = (Before.Members & Cluster.MemberNodes) - members;
-        return _isQuorate && (gone.IsEmpty || (_leaving.Contains(gone)
+        if (!_isQuorate) return false;
+        if (gone.IsEmpty) return true;
+        return _leaving.Contains(gone)
             ? Before.Quorum.WouldWinAfterLeave(Cluster, members & Cluster.MemberNodes)
-            : Before.Quorum.WouldWin(Cluster, members)));
+            : Before.Quorum.WouldWin(Cluster, members);
     }
 
     private NodeSet WithWatchdogs(NodeSet nodes) =>
@@ -195,6 +199,7 @@ internal sealed class DryRun : IForecastLog
         _forecast.Leave(Restarted + node);
     }
 
+    /// <summary>Runs the forecast to its end: watchdog resets, resource actions, the leaves of locked nodes, and detaches.</summary>
     private DryRun Play()
     {
         if (!KeepsQuorum && WithWatchdogs(After.Members - After.Leaving) is { IsEmpty: false } reset)
@@ -205,6 +210,7 @@ internal sealed class DryRun : IForecastLog
         }
 
         Rest();
+        // A locked node leaves once it runs nothing, unless the quorum needs it.
         foreach (var node in Cluster.Properties.MaintenanceMode ? NodeSet.Empty : After.Locked - After.Maintenance)
         {
             if (!After.Members.Contains(node) || GroupsOn(node).Any() || !HasQuorum(After.Members - node)) continue;
@@ -247,6 +253,7 @@ internal sealed class DryRun : IForecastLog
     private IEnumerable<ResourceGroup> GroupsOn(NodeId node) => Cluster.Groups.Where(
         group => group.Members.Any(each => After.Table[node, each.Index].State != ResourceState.Stopped));
 
+    /// <summary>Runs all rounds of the forecast, which reports its steps to this object.</summary>
     private void Rest() => _ = _forecast.Rounds(steps: this).Last();
 
     private void Add(PlannedAction action)

@@ -15,15 +15,21 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     public NodeSet Missing => Lacking(copies.Present | copies.Starting);
 
     /// <summary>What keeps the copies from electing a primary; null if nothing does.</summary>
-    public string? WhyNeeded => Succession.IsAmbiguous(State, copies.Present)
-        ? "its copies are different databases, or one was promoted by hand, so an operator must choose"
-        : Missing.IsEmpty ? Delay
-        : State.Record.Primary is not { Node: var last }
-            ? $"any node may have its newest data, so it waits for {Names(Missing)}"
-        : $"the copy of the last primary on {NameOf(last)} is "
-            + $"{(copies.CopyOn(last).IsIncomplete ? "incomplete" : "missing")}, and those that run may lack "
-            + "acknowledged writes"
-            + ((Missing - last).IsEmpty ? "" : $"; {Names(Missing - last)} could stand in for it");
+    public string? WhyNeeded
+    {
+        get
+        {
+            if (Succession.IsAmbiguous(State, copies.Present))
+                return "its copies are different databases, or one was promoted by hand, so an operator must choose";
+            if (Missing.IsEmpty) return Delay;
+            if (State.Record.Primary is not { Node: var last })
+                return $"any node may have its newest data, so it waits for {Names(Missing)}";
+            return $"the copy of the last primary on {NameOf(last)} is "
+                + $"{(copies.CopyOn(last).IsIncomplete ? "incomplete" : "missing")}, and those that run may lack "
+                + "acknowledged writes"
+                + ((Missing - last).IsEmpty ? "" : $"; {Names(Missing - last)} could stand in for it");
+        }
+    }
 
     /// <summary>The copies that can be forced, the newest first.</summary>
     public IEnumerable<NodeId> Candidates => copies.Present.Select(node => node).Where(HasData)
@@ -77,6 +83,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         if (own.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
         var peers = State.Reports
             .Where(each => each.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
+        // System is PostgreSQL's system identifier, which differs between unrelated databases.
         if (State.Record.IsForeign(own)
             || (State.Record.Primary is null && peers.Exists(each => each.Copy.System != own.System)))
             return $"go on with the database {own.System} of {name}, and give up all data of any other";
@@ -117,6 +124,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
 
     private NodeSet Lacking(NodeSet present) => Succession.Missing(State, copies.Nodes, present);
 
+    /// <summary>Whether the node's copy is complete, or no running copy has any data, so that an empty one is as good as any.</summary>
     private bool HasData(NodeId node) => copies.CopyOn(node).Data == CopyData.Whole
         || State.ReportsOf(copies.Present).All(each => each.Copy.Data == CopyData.None);
 

@@ -47,6 +47,7 @@ internal sealed class Forecast(Situation initial)
 
     public void Leave(NodeSet nodes) => _now = _now with { Leaving = _now.Leaving | (nodes & _now.Members) };
 
+    /// <summary>Removes the nodes from the membership, as if they had failed.</summary>
     public void Lose(NodeSet nodes)
     {
         var members = _now.Members - nodes;
@@ -80,13 +81,17 @@ internal sealed class Forecast(Situation initial)
 
             if (!isQuorate) ExpireTickets();
             var losses = _now.Quorate ? FencingNeed.In(_now) : default;
+            // The nodes that this round removes: the fenced ones or, if there are none, the drained leaving ones.
             var gone = isQuorate ? Fenceable(losses.Fence) : NodeSet.Empty;
             if (gone.IsEmpty) _steps?.OnPlacing(_now);
             // The coordinator goes on while the fence devices work.
             _steps?.NotifyOfLost(_now, losses.NotKnownOff);
             foreach (var next in Foresight.Rounds(
                 _now, (before, ordered) => _steps?.Add(before, ordered), step => Readiness?.Refuses(step) == true))
-                yield return _now = next;
+            {
+                _now = next;
+                yield return next;
+            }
             _steps?.Fence(gone, node => FencingNeed.Describe(_now, NodeSet.Of(node)));
             if (gone.IsEmpty)
             {
@@ -185,6 +190,7 @@ internal sealed class Forecast(Situation initial)
             StopAlone(node, $"the ticket {ticket} expires", isUrgent: true, [new(bound.Index, isPromotedOnly)]);
     }
 
+    /// <summary>Stops the resources that need a ticket on a leaving node that will not renew the ticket's lease.</summary>
     private void StopLeasedBeforeDetach()
     {
         foreach (var (ticket, bound, isPromotedOnly) in _now.Leaving.IsEmpty ? [] : TicketBinding.Of(_configuration))
@@ -201,6 +207,7 @@ internal sealed class Forecast(Situation initial)
         _now.IsManaged[SchedulerModel.Of(_configuration).GroupOf(resource).Index]
         && !_now.Maintenance.Contains(node) && !_configuration.Properties.MaintenanceMode;
 
+    /// <summary>Simulates the stops and demotions that a node performs without a coordinator, in their stop order.</summary>
     private void StopAlone(NodeId node, string reason, bool isUrgent, StopStep[] due)
     {
         while (true)
@@ -238,15 +245,21 @@ internal sealed class Forecast(Situation initial)
 /// <summary>Receives the steps of a <see cref="Forecast"/>.</summary>
 internal interface IForecastLog
 {
+    /// <summary>Called before resources are placed, in a round that fences no node.</summary>
     void OnPlacing(in Situation now);
 
+    /// <summary>Called with the unclean nodes, before the plans of a round.</summary>
     void NotifyOfLost(in Situation now, NodeSet notKnownOff);
 
+    /// <summary>Records an action that is not part of a plan: a probe, or a stop without a coordinator.</summary>
     void Add(PlannedAction action, string reason);
 
+    /// <summary>Records the actions of a plan.</summary>
     void Add(Situation now, Plan plan);
 
+    /// <summary>Records that the nodes are fenced. The set may be empty.</summary>
     void Fence(NodeSet nodes, Func<NodeId, string> reason);
 
+    /// <summary>Records that the nodes have left cleanly.</summary>
     void Shutdown(NodeSet nodes);
 }

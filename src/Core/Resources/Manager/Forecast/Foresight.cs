@@ -30,7 +30,7 @@ internal static class Foresight
                     table.Set(each, resource, table[each, resource] with { Demands = OnFail.Restart });
             if (!forgets) continue;
             ForgetFailures(table, resource, now.Members);
-            bans?[resource] = NodeSet.Empty;
+            if (bans is not null) bans[resource] = NodeSet.Empty;
         }
 
         return now with
@@ -88,6 +88,7 @@ internal static class Foresight
             var endedOrphans = EndOrphans(next, plan);
             next.PreviousOrder?.Delay(plan.Actions, isEnding: static _ => false);
             if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
+            // The batch limit costs extra rounds, so it is applied only while many rounds are left.
             if (round < MaxRounds / 2) KeepBatch(next, plan.Actions);
             if (plan.Actions.Count > 0) onOrdered(next, plan);
             var done = plan.Actions.ToArray();
@@ -166,10 +167,16 @@ internal static class Foresight
         var resources = now.Configuration.Resources.Count;
         Invariant.That(now.Pending.Count >= resources);
         foreach (var node in now.Members)
-            for (var i = 0; i < resources; i++)
-                table.Set(node, i, now.Table[node, i] is { IsFailedPrimary: true, State: ResourceState.Demoting } failed
-                ? AfterSuccess(failed, AgentAction.Demote)
-                : now.Table[node, i] with { State = AfterChange(now.Table[node, i].State) });
+        for (var i = 0; i < resources; i++)
+        {
+            var status = now.Table[node, i];
+            var settled = status is { IsFailedPrimary: true, State: ResourceState.Demoting }
+                ? AfterSuccess(status, AgentAction.Demote)
+                : status with { State = AfterChange(status.State) };
+            table.Set(node, i, settled);
+        }
+
+        // Pending has an equal number of consecutive slots for each resource.
         for (var i = 0; i < now.Pending.Count; i++)
             if (now.Pending[i] is { } ordered)
                 Finish(table, ordered.Node, i / (now.Pending.Count / resources), ordered.Action);

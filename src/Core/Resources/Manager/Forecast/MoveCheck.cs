@@ -35,7 +35,8 @@ internal static class MoveCheck
         if ((homes & atRest.Maintenance) is { IsEmpty: false } held && group.CloneOptions is null)
             return $"it runs on {cluster.NameOf(held.Lowest)}, which is in maintenance";
         var bans = Explanations.Of(atRest).BansOn(group, isAway ? cluster.AllNodes - node : NodeSet.Of(node));
-        if (string.Join("; ", bans) is not "" and var why) return why;
+        var banReasons = string.Join("; ", bans);
+        if (banReasons != "") return banReasons;
         if (group.Members.FirstOrDefault(member => !StuckOn(member).IsEmpty) is { } stuck && group.CloneOptions is null)
             return $"the stop of {stuck.Id} on {cluster.NameOf(StuckOn(stuck).Lowest)} has failed; see 'ocf why {id}'";
         var place = isAway ? "another node" : cluster.NameOf(node);

@@ -10,7 +10,10 @@ namespace Ocf.Resources;
 internal sealed class NodeLoss(
     Situation now, NodeId node, NodeId coordinator, Readiness readiness, DoubtfulNodes doubtful)
 {
+    /// <summary>How many losses are explained before control is yielded.</summary>
     private const int ExplainedPerStep = 50;
+
+    /// <summary>The promotion score assumed for an electable standby once its primary is lost.</summary>
     private const int ElectedScore = 1000;
 
     /// <summary>
@@ -20,7 +23,7 @@ internal sealed class NodeLoss(
 
     private ClusterConfiguration Cluster => now.Configuration;
 
-    /// <summary>Yields null after each piece of work that takes about as long as a plan, and then the result.</summary>
+    /// <summary>Yields null after each unit of work that takes about as long as a plan, and then the result.</summary>
     public IEnumerable<NodeSurvival?> Foresee()
     {
         var quorum = now.Quorum with { Claimants = now.Quorum.Claimants - readiness.WithoutVote };
@@ -45,12 +48,18 @@ internal sealed class NodeLoss(
             if (common is null && losses.Count % ExplainedPerStep == 0) yield return null;
         }
 
+        yield return BuildResult(losses, after);
+    }
+
+    private NodeSurvival BuildResult(List<Loss> losses, Situation after)
+    {
         var name = Cluster.NameOf(node);
-        yield return losses.Count > 0
-            ? new NodeSurvival(name, SurvivalVerdict.Outage, WhyUnknown: "", [.. Summarize(losses)])
-            : doubtful.FindReliance(now, after) is { } doubt ? NodeSurvival.Unknown(name, doubt)
-            : UncheckedDevice() is { } id ? NodeSurvival.Unknown(name, $"the fence device {id} awaits its first check")
-            : new NodeSurvival(name, SurvivalVerdict.Survives, WhyUnknown: "", Outages: []);
+        if (losses.Count > 0)
+            return new NodeSurvival(name, SurvivalVerdict.Outage, WhyUnknown: "", [.. Summarize(losses)]);
+        if (doubtful.FindReliance(now, after) is { } doubt) return NodeSurvival.Unknown(name, doubt);
+        if (UncheckedDevice() is { } id)
+            return NodeSurvival.Unknown(name, $"the fence device {id} awaits its first check");
+        return new NodeSurvival(name, SurvivalVerdict.Survives, WhyUnknown: "", Outages: []);
     }
 
     private static IEnumerable<Outage> Summarize(List<Loss> losses)
@@ -59,7 +68,8 @@ internal sealed class NodeLoss(
         var room = Outage.MaxNamed;
         foreach (var same in losses.GroupBy(each => distinct.Contains(each.Why) ? each.Why : Merged(each.Why)))
         {
-            var (named, (cause, reason, remedy)) = (same.Take(room).ToList(), same.Key);
+            var named = same.Take(room).ToList();
+            var (cause, reason, remedy) = same.Key;
             room -= named.Count;
             if (same.Count() == 1)
                 remedy = remedy.Replace(Diagnosis.Service, same.First().Id, StringComparison.Ordinal);
@@ -72,15 +82,17 @@ internal sealed class NodeLoss(
             new(why.Cause, "there are more reasons than can be listed", $"see 'ocf why {Diagnosis.Service}'");
     }
 
+    /// <summary>Whether the resource runs, or is promoted, on a member or on a detached node.</summary>
     private static bool Has(in Situation situation, Resource resource, bool isPromoted)
     {
         var table = situation.Table;
         var detached = situation.Detached;
         var index = resource.Index;
         foreach (var away in situation.Away & detached.Described)
-            if (detached.StateOf(away, resource.Id) is var state && state.IsRunning()
-                && (!isPromoted || state == ResourceState.Promoted))
-                return true;
+        {
+            var state = detached.StateOf(away, resource.Id);
+            if (state.IsRunning() && (!isPromoted || state == ResourceState.Promoted)) return true;
+        }
         return !(isPromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index)).IsEmpty;
     }
 
@@ -103,11 +115,12 @@ internal sealed class NodeLoss(
     {
         var scores = now.PromotionScores?.Clone() as int?[,];
         foreach (var (resource, standby) in now.Electable)
-            if (now.Table[node, resource].State == ResourceState.Promoted)
-                scores?[resource, standby.Index] = ElectedScore;
+            if (now.Table[node, resource].State == ResourceState.Promoted && scores is not null)
+                scores[resource, standby.Index] = ElectedScore;
         return scores;
     }
 
+    /// <summary>Returns a fence device that awaits its first check, if every working level of the node has one; otherwise null.</summary>
     private string? UncheckedDevice()
     {
         var awaited = readiness.WorkingLevels(node, now.Members)

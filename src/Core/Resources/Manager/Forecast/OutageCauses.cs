@@ -64,6 +64,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         return (isDown ? null : OfReplicas(group)) ?? OfPlacement(group);
     }
 
+    /// <summary>Returns the groups that the group depends on through a mandatory colocation or order.</summary>
     public static IEnumerable<ResourceGroup> NeededBy(ResourceGroup group, ClusterConfiguration cluster) =>
         cluster.Colocations.Where(each => each.Score >= Score.Infinity && group.Has(each.Dependent))
             .Select(each => each.Primary)
@@ -77,6 +78,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         var remedy = absent.IsEmpty ? "add a node or an arbiter" : BringBack(absent);
         if (!survivors.Overlaps(Cluster.MemberNodes))
             return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
+        // The default forecast knows of no failure of the witness. If it wins, only the witness's vote is missing.
         return Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldWin(Cluster, survivors)
             ? new(
                 OutageCause.Quorum, "the others would need the arbiter or quorum disk, and cannot get its vote",

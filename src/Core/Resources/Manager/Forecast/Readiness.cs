@@ -19,7 +19,11 @@ internal sealed class Readiness(ManagerView view)
     private ReadinessReport _own = new(ViewId.None, LacksLease: false, LacksStorage: false);
     private NodeSet _declaredLost;
     private bool _lacksLease;
+
+    // Whether this node's self-fencing is not ready, which is reported like a missing lease.
     private bool _isUnarmed;
+
+    // On the coordinator: the members that have reported in the view, and when to ask the others again.
     private (ViewId View, NodeSet Reported, Instant AskAgainAt) _round;
 
     /// <summary>Grows with each change.</summary>
@@ -71,11 +75,7 @@ internal sealed class Readiness(ManagerView view)
                 Report(_own with { View = wanted.View }, effects);
                 break;
             case ReadinessReport report when view.IsReportFor(input.From, report.View):
-                _round.Reported += input.From;
-                WithoutLease = report.LacksLease ? WithoutLease + input.From : WithoutLease - input.From;
-                WithoutStorage = report.LacksStorage ? WithoutStorage + input.From : WithoutStorage - input.From;
-                WithoutVote = report.LacksVote ? WithoutVote + input.From : WithoutVote - input.From;
-                Version++;
+                OnReport(input.From, report);
                 break;
         }
     }
@@ -119,6 +119,15 @@ internal sealed class Readiness(ManagerView view)
 
     public bool AwaitsCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id);
 
+    private void OnReport(NodeId from, ReadinessReport report)
+    {
+        _round.Reported += from;
+        WithoutLease = report.LacksLease ? WithoutLease + from : WithoutLease - from;
+        WithoutStorage = report.LacksStorage ? WithoutStorage + from : WithoutStorage - from;
+        WithoutVote = report.LacksVote ? WithoutVote + from : WithoutVote - from;
+        Version++;
+    }
+
     /// <summary>
     /// Records a device check. Members check in turn, so a dead device would keep its old good results for many
     /// minutes. A new failure therefore voids them all.
@@ -127,10 +136,11 @@ internal sealed class Readiness(ManagerView view)
     {
         var isKnown = _devices.TryGetValue(check.Device, out var before);
         var failed = check.Works ? before.Failed - check.By : before.Failed + check.By;
-        var unproven = failed.IsEmpty ? NodeSet.Empty
-            : check.Works ? before.Unproven - check.By
-            : failed == before.Failed ? before.Unproven
-            : NodeSet.FirstNodes(NodeSet.Capacity);
+        NodeSet unproven;
+        if (failed.IsEmpty) unproven = NodeSet.Empty;
+        else if (check.Works) unproven = before.Unproven - check.By;
+        else if (failed == before.Failed) unproven = before.Unproven;
+        else unproven = NodeSet.FirstNodes(NodeSet.Capacity); // A new failure: all nodes.
         _devices[check.Device] = (failed, unproven);
         if (!isKnown || unproven != before.Unproven) Version++;
     }

@@ -68,12 +68,14 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         ? [new Consequence("data", $"lose {CopyWords.Slots(lost)}, whose consumers then miss changes", IsHarmful: true)]
         : [];
 
-    private string? WhyNotForced(NodeId node) =>
-        Forced is not { } forced ? $"only a database with the agent {DatabaseSettings.Agent} can be forced"
-        : Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure }
-            ? $"its {procedure.Name} is under way; see 'ocf status'"
-        : !Primary.IsEmpty ? $"it has a primary on {NameOf(Primary.Lowest)}; use 'ocf resource switchover'"
-        : forced.WhyRefused(node);
+    private string? WhyNotForced(NodeId node)
+    {
+        if (Forced is not { } forced) return $"only a database with the agent {DatabaseSettings.Agent} can be forced";
+        if (Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure })
+            return $"its {procedure.Name} is under way; see 'ocf status'";
+        if (!Primary.IsEmpty) return $"it has a primary on {NameOf(Primary.Lowest)}; use 'ocf resource switchover'";
+        return forced.WhyRefused(node);
+    }
 
     private string? WhyNoCandidate(NodeId node)
     {
@@ -114,17 +116,20 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     /// Returns the state after the switchover, with the previous primary streaming from the new one. Only then does it
     /// compete for the role.
     /// </summary>
-    private static DatabaseState Following(DatabaseState state, NodeId primary) => state.Serving is not { } previous
-        ? state
-        : state.With(
-            previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } }) with
+    private static DatabaseState Following(DatabaseState state, NodeId primary)
+    {
+        if (state.Serving is not { } previous) return state;
+        var asStandby = previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } };
+        var otherAwaited = state.Record.Rule.Awaited.Where(copy => copy.Node != primary);
+        return state.With(asStandby) with
         {
             Record = state.Record with
             {
                 Primary = state.ReportOf(primary)?.Name,
-                Rule = SyncRule.Awaiting([previous.Name, .. state.Record.Rule.Awaited.Where(it => it.Node != primary)]),
+                Rule = SyncRule.Awaiting([previous.Name, .. otherAwaited]),
             },
         };
+    }
 
     /// <summary>
     /// Returns the situation in which the node is forced. A dry run normally treats a promotion in progress as

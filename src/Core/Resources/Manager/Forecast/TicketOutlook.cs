@@ -39,11 +39,15 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
     {
         var down = MissingIn(now.Table);
         var isServing = !down.Exists(IsEnabled);
+        // What would be missing if this site held the arbitrated tickets.
         var missing = isServing ? down : Foresee(now, Cluster.ArbitratedTickets.Select(each => each.Id));
 
         // A resource may need two tickets, and the resources of two tickets may exclude each other.
-        if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1
-            && Foresee(now, [ticket]) is var alone && alone.Count < missing.Count) missing = alone;
+        if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
+        {
+            var missingWithThisTicketOnly = Foresee(now, [ticket]);
+            if (missingWithThisTicketOnly.Count < missing.Count) missing = missingWithThisTicketOnly;
+        }
         if (missing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
             return new TicketUse(ticket, ShortfallOf(missing), IsServing: isServing);
         var mayMove = !isServing && !IsPinned && now.Tickets.Any(each => each.Id == ticket);
@@ -60,11 +64,15 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
     /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. A site with an unpromoted
     /// instance stays usable as a last resort, because the agent may report a score only once its site has the ticket.
     /// </summary>
-    private int ShortfallOf(List<TicketBinding> missing) =>
-        missing.Count > 0 && missing.Count == _bindings.DistinctBy(NameOf).Count()
-        && (IsPinned || !missing.Exists(each => IsEnabled(each) && !now.Table.RunningOn(each.Resource.Index).IsEmpty))
-            ? TicketUse.Unusable
-            : Math.Min(missing.Count, TicketUse.Unusable - 1);
+    private int ShortfallOf(List<TicketBinding> missing)
+    {
+        var areAllMissing = missing.Count > 0 && missing.Count == _bindings.DistinctBy(NameOf).Count();
+        var isUnusable = areAllMissing && (IsPinned || !missing.Exists(HasRunningInstance));
+        return isUnusable ? TicketUse.Unusable : Math.Min(missing.Count, TicketUse.Unusable - 1);
+    }
+
+    private bool HasRunningInstance(TicketBinding binding) =>
+        IsEnabled(binding) && !now.Table.RunningOn(binding.Resource.Index).IsEmpty;
 
     /// <summary>
     /// Whether a resource would be missing even with all groups enabled and managed. An operator who stops a dependency
@@ -107,9 +115,13 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
             ? table.In(binding.Resource.Index, ResourceState.Promoted)
             : table.RunningOn(binding.Resource.Index));
 
-    private bool IsEnabled(TicketBinding binding) => GroupOf(binding) is var group && now.IsWanted[group.Index]
-        && binding.Resource.Index - group.Members[0].Index < now.EnabledMembersOf(group)
-        && !(binding.IsPromotedOnly && group.StaysUnpromoted);
+    private bool IsEnabled(TicketBinding binding)
+    {
+        var group = GroupOf(binding);
+        return now.IsWanted[group.Index]
+            && binding.Resource.Index - group.Members[0].Index < now.EnabledMembersOf(group)
+            && !(binding.IsPromotedOnly && group.StaysUnpromoted);
+    }
 
     private ResourceGroup GroupOf(TicketBinding binding) => SchedulerModel.Of(Cluster).GroupOf(binding.Resource.Index);
 }

@@ -31,11 +31,16 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         + "fencing it; {remedy}",
         "start other nodes");
 
+    // The confirmation that members have stored this node's detach; null until one arrives.
     private DetachRecorded? _recorded;
     private (bool IsDetaching, bool IsDetached) _reported;
+
+    // Whether probes have yet to show if this node runs resources that the cluster must not stop.
     private bool _awaitsProbes;
     private bool _leavesResources;
     private bool _hadQuorum;
+
+    // Whether the node may end with everything stopped, or with resources running.
     private bool _mayLeave;
     private bool _mayDetach;
     private bool _isCutOff;
@@ -60,7 +65,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <inheritdoc cref="Nodes.Departing.AwaitsSpace"/>
     public bool AwaitsSpace { get; set; }
 
-    /// <summary>See <see cref="MemberReport"/>.</summary>
+    /// <summary>Whether the node is probing to find out if it must detach, or waits for the members to store its detach.</summary>
     public bool IsDetaching => _awaitsProbes || (_leavesResources && !IsDetached);
 
     /// <summary>
@@ -159,7 +164,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         Invariant.That(IsLeaving);
         if (HasLeft) return false;
         if (_reported != (IsDetaching, IsDetached)) Report(effects);
-        if (mustStay || !(_mayLeave || (IsDetached && (_mayDetach || IsAlone)))) return false;
+        var mayEnd = _mayLeave || (IsDetached && (_mayDetach || IsAlone));
+        if (mustStay || !mayEnd) return false;
         HasLeft = true;
         effects.Raise(new LeftCluster
         {

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Decides on the coordinator when each leaving member may go. Its state lasts for one view. A member whose vote is
 /// needed for quorum waits for the other leaving members, because without quorum their resources would stop in no
-/// order, and a watchdog would reset them meanwhile (a-shutdown-of-all-nodes-lets-a-slow-stop-end).
+/// order, and a watchdog would reset them meanwhile (scenario <c>a-shutdown-of-all-nodes-lets-a-slow-stop-end</c>).
 /// </summary>
 internal sealed class DepartureGrants(
     ManagerView view, MemberReports reports, OrderedActions actions, LockedNodes locked)
@@ -17,10 +17,16 @@ internal sealed class DepartureGrants(
     private static readonly TimeSpan StuckTimeout = TimeSpan.FromSeconds(40);
 
     private VoteHandover _handover = new(view);
+
+    // The progress of the leaving members that run nothing, and of those that leave resources running.
     private Stages _drained;
     private Stages _detached;
+
+    // The members that were sent a QuorumEnding, and so will leave too.
     private NodeSet _warned;
     private bool _isTimerSet;
+
+    // Whether StuckTimeout has expired in this view.
     private bool _isOverdue;
 
     public LockedNodes Locked => locked;
@@ -114,8 +120,7 @@ internal sealed class DepartureGrants(
         var awaited = reports.Detaching & rest;
         if (MustWaitForReturn(node, rest, effects) is { } mustWait) return mustWait;
 
-        // Drained members go together. The first ones could else be back before the last have gone, and would have to
-        // leave again for their watchdogs (a-restart-of-most-watchdog-nodes-ends).
+        // Drained members go together. Otherwise the first ones could be back before the last have gone, and would have to leave again for their watchdogs (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
         if (_handover.HoldsBack(staying, staying - reports.Leaving - _warned, effects)) return true;
         if (view.Decided is { Quorate: true } && !view.Quorum.WouldWin(view.Configuration, staying))
@@ -141,11 +146,13 @@ internal sealed class DepartureGrants(
         var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warned - returning;
         if (returning.IsEmpty || staying.IsEmpty || Wins(staying) || !Wins(staying | returning)) return null;
         if (returning.Contains(node) && Wins(rest & view.Configuration.MemberNodes)) return false;
-        return Await(returning.Contains(node) ? returning - rest - node : returning, effects) ? true : null;
+        var awaited = returning.Contains(node) ? returning - rest - node : returning;
+        return Await(awaited, effects) ? true : null;
 
         bool Wins(NodeSet nodes) => view.Quorum.WouldWin(view.Configuration, nodes);
     }
 
+    /// <summary>Records that the nodes are awaited, and starts the timeout. Returns false if there are none, or they are stuck.</summary>
     private bool Await(NodeSet awaited, Effects effects)
     {
         if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;
@@ -193,9 +200,11 @@ internal sealed class DepartureGrants(
     }
 
     /// <summary>The leaving nodes that have reached each stage.</summary>
+    /// <param name="Found">The coordinator has found them drained or detached.</param>
     /// <param name="Due">
     /// One token has passed since they were found, so nodes that were stopped at the same time have reported that.
     /// </param>
+    /// <param name="Granted">They have been sent the permission to go.</param>
     private record struct Stages(NodeSet Found, NodeSet Due, NodeSet Granted);
 }
 

@@ -48,7 +48,8 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
         if (_staying is not { } staying)
         {
             _staying = NodeSet.Empty;
-            effects.Send(rest, new RollCall(view.Id, ++_calls));
+            _calls++;
+            effects.Send(rest, new RollCall(view.Id, _calls));
             effects.After(view.Configuration.Timing.Consensus, new RollCallOver(_calls));
         }
         else if (view.Quorum.WouldWin(view.Configuration, rest & staying))

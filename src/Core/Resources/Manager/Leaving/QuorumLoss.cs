@@ -18,6 +18,8 @@ internal sealed class QuorumLoss(ManagerView view)
         "start or reconnect the nodes of the other zones");
 
     private bool _wasQuorate;
+
+    // Numbers the losses of quorum, so that the timer of an earlier one is ignored.
     private long _loss;
 
     /// <summary>
@@ -33,7 +35,11 @@ internal sealed class QuorumLoss(ManagerView view)
     {
         Invariant.That(view.Current is not null);
         if (view.Decided is { IsPending: true }) return;
-        if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Timeout, new SelfFenceDue(++_loss, Attempt: 0));
+        if (_wasQuorate && !view.IsQuorate && IsPolicy)
+        {
+            _loss++;
+            effects.After(Timeout, new SelfFenceDue(_loss, Attempt: 0));
+        }
         _wasQuorate = view.IsQuorate;
     }
 

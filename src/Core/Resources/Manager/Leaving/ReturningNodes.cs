@@ -12,12 +12,14 @@ internal sealed class ReturningNodes(ManagerView view)
     /// <summary>How long the next incarnation has to join.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
+    // One entry for each returning node. The entry is also the timer event that ends the wait for that node.
     private readonly List<ReturnOverdue> _awaited = [];
     private ViewId _announcedIn;
 
     public NodeSet Nodes =>
         _awaited.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node) & view.Configuration.MemberNodes;
 
+    /// <summary>Announces to all members, once in each view, that this node will return.</summary>
     public void Announce(Effects effects)
     {
         if (view.Current is not { Level: >= FeatureLevel.AwaitedReturns } current || current.Id == _announcedIn) return;

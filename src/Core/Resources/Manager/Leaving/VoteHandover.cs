@@ -4,15 +4,14 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Holds leaving members back, in one view, until those that stay have the deciding vote (paper 4.2.4). Else they would
-/// lose their quorum with the tie-breaking node, or with a witness that fails just then
-/// (a-planned-reboot-of-the-tie-breaker-stops-no-service).
+/// Holds leaving members back, in one view, until the staying members have the deciding vote (paper 4.2.4). Otherwise the staying members would lose their quorum when the tie-breaking node leaves, or if a witness fails just then (scenario <c>a-planned-reboot-of-the-tie-breaker-stops-no-service</c>).
 /// </summary>
 internal sealed class VoteHandover(ManagerView view)
 {
     /// <summary>A handover needs the disk of each member, and one that stalls must not prevent a shutdown.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
+    // The members to which the last handover was requested; empty before the first.
     private NodeSet _heirs;
     private bool _isUnderWay;
     private bool _isOverdue;
@@ -30,8 +29,10 @@ internal sealed class VoteHandover(ManagerView view)
         if (heirs == _heirs || rules.Foresee(rest).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(heirs))
             return false;
         if (_heirs.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
-        effects.Raise(new HandoverWanted(view.Id, _heirs = heirs));
-        return _isUnderWay = true;
+        _heirs = heirs;
+        effects.Raise(new HandoverWanted(view.Id, heirs));
+        _isUnderWay = true;
+        return true;
     }
 
     /// <summary>True if the event ends the wait.</summary>

@@ -78,10 +78,10 @@ internal sealed partial record ProcedureSummary(
 /// <param name="Percent">The progress of a rewind or a new copy.</param>
 /// <param name="Fault">What its agent has failed to do; may be empty.</param>
 /// <param name="IsIncomplete">
-/// A part of its data is inaccessible. This is no phase, because earlier clients know none for it.
+/// A part of its data is inaccessible. This is a flag and not a <c>CopyPhase</c>, because earlier clients would not know a new phase.
 /// </param>
 /// <param name="Job">
-/// The current job. Earlier clients know no phase for the jobs after <see cref="CopyJob.Copy"/> either.
+/// The current job. The jobs after <see cref="CopyJob.Copy"/> have no <c>CopyPhase</c>, for the same reason.
 /// </param>
 /// <param name="Facts">
 /// Details of a running server. The slots in it are the primary's slots that this copy lacks.

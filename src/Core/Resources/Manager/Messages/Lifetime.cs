@@ -31,7 +31,10 @@ public readonly partial record struct Lifetime(
     };
 
     /// <summary>Returns the group's overrides without the move or ban that has this lifetime.</summary>
-    internal GroupOverride End(GroupOverride word) =>
-        (Banned is { } node ? word with { Banned = word.Banned - node } : word with { Preferred = null })
-        with { Moving = word.Moving == (Banned ?? word.Preferred) ? null : word.Moving };
+    internal GroupOverride End(GroupOverride word)
+    {
+        var remaining = Banned is { } node ? word with { Banned = word.Banned - node } : word with { Preferred = null };
+        var endsOpenMove = word.Moving == (Banned ?? word.Preferred);
+        return endsOpenMove ? remaining with { Moving = null } : remaining;
+    }
 }

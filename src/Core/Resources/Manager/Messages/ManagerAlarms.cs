@@ -14,7 +14,7 @@ public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 /// <param name="Changes">How often the configuration had changed in this incarnation when the timer was set.</param>
 public sealed record DateDue(long Changes) : DatedAlarm;
 
-/// <summary>A lifetime in the operator state of that number may be over.</summary>
+/// <summary>The timer after which a move or ban may have expired. <c>Epoch</c> and <c>Change</c> identify the version of the operator state.</summary>
 public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
 
 /// <summary>
@@ -42,11 +42,11 @@ public sealed record CommandOverdue(long Id) : Alarm;
 /// The timer after which silent nodes outside the view count as lost. It fires a second time when the grace period of
 /// the nodes whose heartbeats still arrive has also expired.
 /// </summary>
+/// <param name="IsPatienceOver">True when the timer fires the second time.</param>
 public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 
 /// <summary>
-/// The timer after which a node has been with or without symptoms for long enough. It is stale if they have changed
-/// since.
+/// The timer after which a node has shown signs of degradation, or has been free of them, for long enough. It is stale if the signs have changed since it was set.
 /// </summary>
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;
 

@@ -39,7 +39,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         },
         new(OperatorAction.Move, OperatorSubject.GroupAndNode, "Prefer a node for a resource or group, until 'unmove'")
         {
-            // Above all scores but minus infinity, as crm_resource --move.
+            // The preference outweighs all scores except minus infinity, as with crm_resource --move.
             Change = (state, node, group) => state.Overriding(state.WordOn(group).Lasting with { Preferred = node }),
         },
         new(OperatorAction.Unmove, OperatorSubject.Group, "Remove the moves and bans of a resource")

@@ -61,8 +61,15 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     internal bool IsMove { get; init; }
 
     /// <summary>The lowest protocol level at which members can receive and store the command.</summary>
-    internal int Level => Action >= OperatorAction.Switchover ? FeatureLevel.Switchovers
-        : Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
+    internal int Level
+    {
+        get
+        {
+            // Actions are numbered in the order in which protocol levels added them.
+            if (Action >= OperatorAction.Switchover) return FeatureLevel.Switchovers;
+            return Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
+        }
+    }
 
     /// <summary>
     /// The client that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.
@@ -81,7 +88,7 @@ public enum OperatorOutcome
     /// <summary>It may have been done, or may yet be.</summary>
     Unknown,
 
-    /// <summary>Nothing was done: a member runs an earlier release, which keeps no keys. Give it without one.</summary>
+    /// <summary>Nothing was done, because a member runs an earlier release without idempotency keys. Repeat the command without a key.</summary>
     TakesNoKey,
 }
 
@@ -110,10 +117,11 @@ public sealed record LeftCluster : Departing;
 /// <summary>These members are about to be removed, and count as on standby until the next such event.</summary>
 internal sealed record NodesDraining(NodeSet Nodes) : Event;
 
-/// <summary>What would follow if that member left for its removal?</summary>
+/// <summary>Requests a forecast of what would follow if the member left for its removal. Answered by <c>RemovalForeseen</c>.</summary>
 /// <param name="IsDraining">Its resources are on their way to other nodes already.</param>
 internal sealed record RemovalConsidered(NodeId Node, bool IsDraining) : Event;
 
+/// <summary>What keeps a member from leaving for its removal.</summary>
 internal enum LeaveObstacle
 {
     None,
@@ -123,6 +131,7 @@ internal enum LeaveObstacle
     FailedStop,
 }
 
+/// <summary>The answer to a <c>RemovalConsidered</c>.</summary>
 /// <param name="Lost">The resources that run only if the node stays.</param>
 internal sealed record RemovalForeseen(RemovalConsidered Question, LeaveObstacle Obstacle, IReadOnlyList<string> Lost)
     : Event;

@@ -99,6 +99,7 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>The state after a command, with the number that the coordinator of that view gives it.</summary>
+    /// <param name="once">The command's idempotency key; empty for none.</param>
     /// <param name="until">When a move or ban ends, in seconds since 1970; zero for never.</param>
     public OperatorState After(
         ulong epoch, OperatorAction action, NodeId node, string group, string once = "", long until = 0)
@@ -203,17 +204,26 @@ public sealed partial record OperatorState(
 
         GroupOverride Prune(GroupOverride word)
         {
-            if (configuration.FindGroup(word.Group) is >= 0 and var index && configuration.Groups[index] is var group)
+            if (configuration.FindGroup(word.Group) is >= 0 and var index)
+            {
+                var group = configuration.Groups[index];
                 return new GroupOverride(
-                    word.Group, word.IsWanted == group.Started ? null : word.IsWanted,
-                    word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null,
-                    word.IsManaged == group.IsManaged ? null : word.IsManaged, word.Banned & nodes,
-                    word.Moving is { } moving && nodes.Contains(moving) ? word.Moving : null,
-                    word is { IsSwitchover: true, Moving: { } target } && nodes.Contains(target));
+                    word.Group,
+                    IsWanted: word.IsWanted == group.Started ? null : word.IsWanted,
+                    Preferred: IsConfigured(word.Preferred) ? word.Preferred : null,
+                    IsManaged: word.IsManaged == group.IsManaged ? null : word.IsManaged,
+                    Banned: word.Banned & nodes,
+                    Moving: IsConfigured(word.Moving) ? word.Moving : null,
+                    IsSwitchover: word.IsSwitchover && IsConfigured(word.Moving));
+            }
+
+            // The entry is about a member of a group, or about something deleted.
             var differs = configuration.FindResource(word.Group) is >= 0 and var member
                 && configuration.Resources[member].Started != word.IsWanted;
             return new GroupOverride(word.Group, differs ? word.IsWanted : null);
         }
+
+        bool IsConfigured(NodeId? node) => node is { } id && nodes.Contains(id);
     }
 
     /// <summary>
@@ -230,6 +240,8 @@ public sealed partial record OperatorState(
                 return entry;
         return new GroupOverride(group, IsWanted: null);
     }
+
+    /// <summary>Returns the state with the group's entry replaced. An entry that decides nothing is removed.</summary>
 
     internal OperatorState Overriding(GroupOverride word)
     {

@@ -28,6 +28,7 @@ internal enum Inheritance
     Placement,
 }
 
+/// <summary>States that the id <c>To</c> inherits operator commands from the id <c>From</c>. <c>Of</c> selects which ones.</summary>
 [Wire, Since(FeatureLevel.Renames)]
 internal readonly partial record struct Heir(
     [Max(WireBounds.Id)] string From, [Max(WireBounds.Id)] string To, Inheritance Of);
@@ -65,7 +66,8 @@ internal sealed partial record Regrouping(
             var isMerged = joined.DistinctBy(each => each.Group).Count() > 1;
             foreach (var (group, member, id, into) in joined)
             {
-                var kind = isMerged ? Inheritance.Limits : group == id ? Inheritance.Placement : Inheritance.All;
+                var kindIfUnmerged = group == id ? Inheritance.Placement : Inheritance.All;
+                var kind = isMerged ? Inheritance.Limits : kindIfUnmerged;
                 heirs.Add(new(group, into, kind));
                 if (isMerged && group != into) heirs.Add(new(group, id, Inheritance.Disable));
                 if (member != group) heirs.Add(new(member, id, Inheritance.All));
@@ -107,6 +109,7 @@ internal sealed partial record Regrouping(
             var passed = Restrict(before.WordOn(from), kind);
             var own = state.WordOn(to);
             if (passed == new GroupOverride(from, null)) continue;
+            // A lifetime carries over only with a ban or move that the heir does not have yet.
             var lifetimes = before.Lifetimes.Where(each => each.Group == from && (each.Banned is { } node
                 ? (passed.Banned - own.Banned).Contains(node)
                 : passed.Preferred is not null && own.Preferred is null));

@@ -23,7 +23,10 @@ internal sealed class ClockComparison(ManagerView view)
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
 
+    // By node: how many seconds its clock is ahead of the head's.
     private readonly SortedDictionary<NodeId, long> _offsets = [];
+
+    // The current round: its number, and the monotonic time and wall-clock date at which it began.
     private (long Number, Instant At, long Date) _round;
     private bool _isOn;
 
@@ -37,11 +40,14 @@ internal sealed class ClockComparison(ManagerView view)
         {
             var known = _offsets.Where(each => view.Members.Contains(each.Key)).OrderBy(each => each.Value).ToList();
             foreach (var (node, offset) in known)
-                if (known[known.Count / 2] is var median && offset - median.Value is var skew
-                    && Math.Abs(skew) > ToleratedSeconds)
-                    yield return Skew.About(
-                        view.Configuration.NameOf(node), $"{Math.Abs(skew)}", skew > 0 ? "ahead of" : "behind",
-                        view.Configuration.NameOf(median.Key));
+            {
+                var median = known[known.Count / 2];
+                var skew = offset - median.Value;
+                if (Math.Abs(skew) <= ToleratedSeconds) continue;
+                yield return Skew.About(
+                    view.Configuration.NameOf(node), $"{Math.Abs(skew)}", skew > 0 ? "ahead of" : "behind",
+                    view.Configuration.NameOf(median.Key));
+            }
         }
     }
 
@@ -51,7 +57,9 @@ internal sealed class ClockComparison(ManagerView view)
     public void OnView(Effects effects)
     {
         foreach (var node in _offsets.Keys.Where(each => !view.Members.Contains(each)).ToList()) _offsets.Remove(node);
-        if (_isOn) effects.After(MaxRoundTrip, new ClockRoundDue(++_round.Number));
+        if (!_isOn) return;
+        _round.Number++;
+        effects.After(MaxRoundTrip, new ClockRoundDue(_round.Number));
     }
 
     public void Step(in Input input, Effects effects)
@@ -65,19 +73,30 @@ internal sealed class ClockComparison(ManagerView view)
             case ClockRoundDue due when due.After == _round.Number:
                 Ask(input.Now, due.Date, effects);
                 break;
-            case ClockWanted wanted when view.IsFromCoordinator(input.From, wanted.View):
-                _offsets.Clear();
-                foreach (var each in wanted.Offsets) _offsets[each.Node] = each.Ahead - each.Behind;
-                effects.After(TimeSpan.Zero, new ClockReadDue(wanted.View, wanted.Round));
+            case ClockWanted request when view.IsFromCoordinator(input.From, request.View):
+                OnClockRequest(request, effects);
                 break;
             case ClockReadDue due when due.View == view.Id:
-                var date = Math.Clamp(due.Date, 0, Lifetime.LastDate);
-                effects.Send(view.Coordinator, new ClockReport(due.View, due.Round, date));
+                OnClockRead(due, effects);
                 break;
             case ClockReport report when view.IsReportFor(input.From, report.View) && report.Round == _round.Number:
                 if (input.Now - _round.At <= MaxRoundTrip) RecordOffset(input.From, report.Date - _round.Date, effects);
                 break;
         }
+    }
+
+    private void OnClockRequest(ClockWanted request, Effects effects)
+    {
+        _offsets.Clear();
+        foreach (var each in request.Offsets) _offsets[each.Node] = each.Ahead - each.Behind;
+        // A component cannot read the wall clock, but the host sets the date on a DatedAlarm when it fires.
+        effects.After(TimeSpan.Zero, new ClockReadDue(request.View, request.Round));
+    }
+
+    private void OnClockRead(ClockReadDue due, Effects effects)
+    {
+        var date = Math.Clamp(due.Date, 0, Lifetime.LastDate);
+        effects.Send(view.Coordinator, new ClockReport(due.View, due.Round, date));
     }
 
     private void Ask(Instant now, long date, Effects effects)

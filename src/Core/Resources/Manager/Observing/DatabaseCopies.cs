@@ -49,8 +49,7 @@ internal sealed class DatabaseCopies(
             : null;
 
     /// <summary>
-    /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data. Their change
-    /// may have been under way when another operator cancelled it (a-late-change-of-version-is-undone).
+    /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data; otherwise null. The change of parameters may have been under way when another operator cancelled the upgrade (scenario <c>a-late-change-of-version-is-undone</c>).
     /// </summary>
     public ServerPlace? Stranded => state.Record switch
     {
@@ -117,6 +116,7 @@ internal sealed class DatabaseCopies(
 
     public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
 
+    /// <summary>Returns the place if a running copy has a newer version than the place; otherwise null.</summary>
     private ServerPlace? IfLeft(ServerPlace place) =>
         Present.Where(node => CopyOn(node).Version > place.Version).IsEmpty ? null : place;
 

@@ -15,7 +15,11 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     public const long RecheckSeconds = 10;
 
     private Rule[] _rules = RulesOf(configuration);
+
+    // The next date at which a rule's result may change.
     private long _nextChange;
+
+    // Timers carry this count, so that one set under an earlier configuration is ignored.
     private long _changes;
 
     /// <summary>The date in seconds since 1970; zero if no rule depends on it.</summary>

@@ -16,6 +16,7 @@ internal sealed class DegradedNodes(ManagerView view)
     /// </summary>
     private const int RecoveryFactor = 10;
 
+    // By node: how often its symptoms have appeared or vanished. A timer with an older count is stale.
     private long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
     private NodeSet _withSymptoms;
 
@@ -42,7 +43,8 @@ internal sealed class DegradedNodes(ManagerView view)
         foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
         {
             var wait = found.Contains(node) ? Handover : new TimeSpan(RecoveryFactor * Handover.Ticks);
-            effects.After(wait, new ConditionLasted(node, ++_changes[node.Index]));
+            _changes[node.Index]++;
+            effects.After(wait, new ConditionLasted(node, _changes[node.Index]));
         }
 
         _withSymptoms = found;

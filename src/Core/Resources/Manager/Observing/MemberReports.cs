@@ -10,6 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class MemberReports(ManagerView view)
 {
+    // By node: how many resources the parts of its report have covered so far.
     private int[] _reportedUpTo = new int[view.Configuration.Nodes.Count];
     private ResourceTable? _table;
     private NodeSet _resourcesReported;

@@ -12,16 +12,27 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class MissingNodes(ManagerView view)
 {
+    // Who hears whom, as last reported by liveness; null before the first report.
     private Connectivity? _contacts;
     private NodeSet _heard;
+
+    // Nodes that never count as missed: those whose restart is awaited, and those that are being removed.
     private NodeSet _restarting;
     private NodeSet _dismissed;
     private bool _isPeerOff;
+
+    // Whether the short grace period (for silent nodes) and the long one (for heard nodes) have expired in this view.
     private bool _hasLasted;
     private bool _hasTimedOut;
+
+    // Whether the long grace period has been lengthened because a member has bad links.
     private bool _waitsForBadLinks;
+
+    // The end of the latest extension of the long grace period.
     private Instant _graceDeadline;
     private bool _deadtimeRuns;
+
+    // How often nodes have been added. A dc-deadtime timer with an older count is stale.
     private int _additions;
 
     /// <summary>
@@ -74,7 +85,8 @@ internal sealed class MissingNodes(ManagerView view)
         // A node with a slow disk is left out at first, and must persist a promise before it can rejoin.
         var isSlow = _contacts?.SlowDisks.Overlaps(_heard - begun.Nodes) == true;
         _waitsForBadLinks = HasMemberWithBadLinks();
-        var timeout = (_waitsForBadLinks ? 4 : isSlow ? 2 : 1) * timing.Patience;
+        var factorWithGoodLinks = isSlow ? 2 : 1;
+        var timeout = (_waitsForBadLinks ? 4 : factorWithGoodLinks) * timing.Patience;
         effects.After(timeout, new ViewLasted(begun.Id, IsPatienceOver: true));
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
@@ -138,10 +150,7 @@ internal sealed class MissingNodes(ManagerView view)
                 _restarting = awaited.Nodes;
                 return false;
             case NodesDismissed dismissed:
-                // These nodes were off, and have been in no quorate view since. After a withdrawn proposal, fencing no
-                // longer knows that, and would power off a removed node (a-node-that-joins-again-holds-up-its-removal).
-                _dismissed = dismissed.Nodes;
-                Missed -= dismissed.Nodes;
+                OnDismissed(dismissed);
                 return true;
             case DeadtimeOver over when over.Turn != _additions:
                 return false;
@@ -151,6 +160,13 @@ internal sealed class MissingNodes(ManagerView view)
                 IsRegrouping = false;
                 return true;
         }
+    }
+
+    /// <summary>Exempts nodes that were off, and have been in no quorate view since. After a withdrawn proposal, fencing no longer knows that they are off, and would power off a removed node (scenario <c>a-node-that-joins-again-holds-up-its-removal</c>).</summary>
+    private void OnDismissed(NodesDismissed dismissed)
+    {
+        _dismissed = dismissed.Nodes;
+        Missed -= dismissed.Nodes;
     }
 
     /// <summary>
@@ -167,8 +183,7 @@ internal sealed class MissingNodes(ManagerView view)
             var bad = _contacts.BadLinksOf(member, heard + view.Self, heard + view.Self);
             if (bad.IsEmpty) continue;
 
-            // A link may lose so much that it counts as silent, and never as lossy. A deaf node proves nothing
-            // (a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
+            // A link may lose so much that it counts as silent rather than lossy, so also count the nodes that do not hear this member. Ignore those that hear no member at all (scenario a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
             bad |= _contacts.DeafTo(NodeSet.Of(member), heard - member) - _contacts.DeafTo(view.Members, heard);
             if (bad.Count > 1 && 2 * bad.Count > heard.Count) return true;
         }
@@ -183,7 +198,7 @@ internal sealed class MissingNodes(ManagerView view)
         _hasLasted = true;
         if (lasted.IsPatienceOver && !_waitsForBadLinks && HasMemberWithBadLinks())
         {
-            // The bad links were detected after the view began, so extend the timeout now.
+            // The bad links were detected after the view began, so extend the timeout now by three more periods.
             _waitsForBadLinks = true;
             effects.After(3 * view.Configuration.Timing.Patience, lasted);
             return false;

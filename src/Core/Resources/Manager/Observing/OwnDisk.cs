@@ -69,7 +69,8 @@ internal sealed class OwnDisk
         if ((Level, measured.HasReserve) != before) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
         if (Level != DiskLevel.Full || before.Level == DiskLevel.Full) return;
         _isKnown = false;
-        effects.After(2 * DiskMeasured.Interval, new FullDiskKnown(++_fillings));
+        _fillings++;
+        effects.After(2 * DiskMeasured.Interval, new FullDiskKnown(_fillings));
     }
 }
 

@@ -29,6 +29,7 @@ internal sealed class PlacementAttributes(ClusterConfiguration configuration, Pl
     public bool Apply(AttributesChanged changed)
     {
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
+        // The operator does not short-circuit, because every part must see the change.
         return Scores.Apply(changed) | Facts.Apply(changed) | Tickets.Apply(changed) | Failures.Apply(changed)
             | Locks.Apply(changed) | Disks.Apply(changed);
     }

@@ -14,6 +14,7 @@ namespace Ocf.Resources;
 internal sealed class PlacementLocks(ClusterConfiguration configuration, PlacementLocks? previous)
 {
     private const string Scope = "placement-lock";
+    /// <summary>The stored value of a lock that names no node, which <c>multiple-active: stop_only</c> sets.</summary>
     private const string NoNode = "-";
 
     // By the id of the group; null while the cluster has had no lock.
@@ -129,7 +130,11 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     private void Write(string group, string? value, Effects effects)
     {
         Invariant.That(value is not null || Entries.ContainsKey(group));
-        if (!Entries.TryGetValue(group, out var entry)) Entries.Add(group, entry = new Entry());
+        if (!Entries.TryGetValue(group, out var entry))
+        {
+            entry = new Entry();
+            Entries.Add(group, entry);
+        }
         if (entry.IsChanging) return;
         entry.IsChanging = true;
         var key = new AttributeName(Scope, group, "node").Key;

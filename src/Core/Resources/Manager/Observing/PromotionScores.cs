@@ -18,6 +18,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private const string DataStatus = "-data-status";
 
     private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
+
+    // By resource and node: the transient and permanent score attributes, and the data status that pgsql sets.
     private (int? Transient, int? Permanent, string? Status)[,]? _reported;
 
     /// <summary>
@@ -46,13 +48,13 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     /// <returns>True if scores, bans or database states may have changed.</returns>
     public bool Apply(AttributesChanged changed)
     {
-        if (changed.IsWhole && All is not null) Array.Clear(All);
         if (changed.IsWhole)
         {
+            if (All is not null) Array.Clear(All);
             _reported = null;
             Electable = [];
+            _bans.Clear();
         }
-        if (changed.IsWhole) _bans.Clear();
         var isNew = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
             isNew |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyReport(name, value);
@@ -99,6 +101,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         if (name.PromotedResource != id) reported.Status = value;
         else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
         else reported.Permanent = value is null ? null : Score.Parse(value);
+        // A score affects only its own node. A data status may affect the nodes that have none (see IsOutdated).
         foreach (var each in name.PromotedResource == id ? NodeSet.Of(node) : configuration.AllNodes)
             Update(resource, each);
         return true;
@@ -120,7 +123,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
             }
         if (isElectable != Electable.Contains((resource, node)))
             Electable = isElectable ? [.. Electable, (resource, node)] : [.. Electable.Except([(resource, node)])];
-        (All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count])[resource, node.Index] = score;
+        All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count];
+        All[resource, node.Index] = score;
     }
 
     private static string? ResourceOf(AttributeName name) => name.Scope switch

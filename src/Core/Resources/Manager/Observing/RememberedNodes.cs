@@ -14,8 +14,7 @@ internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, 
 /// (a-lost-node-stays-seen-when-the-other-daemons-restart).
 /// </summary>
 /// <remarks>
-/// A reboot forgets the members of the last view. That is the risk which the operator has chosen: after a power failure
-/// of the whole cluster an absent node counts as off (without-startup-fencing-an-absent-node-delays-nothing).
+/// A reboot forgets the members of the last view. The operator accepts that risk by turning startup fencing off: after a power failure of the whole cluster an absent node counts as off (scenario <c>without-startup-fencing-an-absent-node-delays-nothing</c>).
 /// </remarks>
 internal sealed class RememberedNodes(ManagerView view)
 {
@@ -40,9 +39,8 @@ internal sealed class RememberedNodes(ManagerView view)
     {
         _boot = started.Boot;
         _stored = started.Records.OfType<SeenRecord>().SingleOrDefault();
-        Nodes = _stored is null ? In(started.History?.LastSeen ?? [])
-            : _stored.Boot == _boot ? _stored.Seen
-            : _stored.Lost;
+        if (_stored is null) Nodes = In(started.History?.LastSeen ?? []);
+        else Nodes = _stored.Boot == _boot ? _stored.Seen : _stored.Lost;
     }
 
     /// <summary>
@@ -53,6 +51,8 @@ internal sealed class RememberedNodes(ManagerView view)
         if (current.Level < FeatureLevel.RememberedNodes
             || (_stored is null && view.Configuration.Properties.StartupFencing)) return;
         var record = new SeenRecord(_boot, Nodes | seen, (Nodes | seen) - current.Nodes);
-        if (record != _stored) effects.Write(_stored = record);
+        if (record == _stored) return;
+        _stored = record;
+        effects.Write(record);
     }
 }

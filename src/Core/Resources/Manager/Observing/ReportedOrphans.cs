@@ -27,6 +27,7 @@ internal sealed class ReportedOrphans
 
     public bool AreOn(NodeId node) => All.Any(each => each.Node == node);
 
+    /// <summary>Applies a change at once, or collects one part of a full list. Part 1 begins a new list.</summary>
     public void Apply(NodeId from, OrphanReport report)
     {
         if (report.Part == 1) _listed[from.Index] = [];
@@ -40,6 +41,7 @@ internal sealed class ReportedOrphans
     public bool HasListFor(NodeId from, NodeReport report) =>
         report.Orphans == 0 || report.Orphans == _listed.GetValueOrDefault(from.Index)?.Count;
 
+    /// <summary>Replaces the node's orphans with the list collected before this node report.</summary>
     public void ApplyListFor(NodeId from, NodeReport report)
     {
         if (_all.Count > 0)

@@ -29,7 +29,10 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
 
     private static readonly TimeSpan SettleTime = 3 * DiskMeasured.Interval;
 
+    // Whether the attributes have been current once. Until then, changes take effect without the settling time.
     private bool _isKnown = previous?._isKnown ?? false;
+
+    // Whether Full has changed since the timer was last set.
     private bool _hasChanged;
     private long _timer = previous?._timer ?? 0;
 
@@ -69,7 +72,9 @@ internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks?
 
     public void Arm(Effects effects)
     {
-        if (_hasChanged) effects.After(SettleTime, new DisksSettled(++_timer));
+        if (!_hasChanged) return;
+        _timer++;
+        effects.After(SettleTime, new DisksSettled(_timer));
         _hasChanged = false;
     }
 

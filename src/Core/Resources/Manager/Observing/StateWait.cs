@@ -20,10 +20,17 @@ internal sealed class StateWait(ManagerView view)
 {
     private const int TimeoutTokens = 2;
 
+    // The last notice that the replicated state is current, with the view in which it was.
     private StateCurrent? _current;
+
+    // The views in which the timeout was started, and has expired.
     private ViewId _armedIn;
     private ViewId _overdueIn;
+
+    // Whether this partition has no quorum, or is half of a pair without fencing.
     private bool _actsAlone;
+
+    // The latest StateBehind, RivalsChanged and StartsHeld events.
     private bool _isBehind;
     private bool _hasRivals;
     private bool _isHeld;
@@ -40,7 +47,8 @@ internal sealed class StateWait(ManagerView view)
             PairRules.IsHalf(cluster, view.Members) && !cluster.Properties.FencingEnabled && view.Quorum.Rules is null;
         _actsAlone = !decided.Quorate || isUnfencedHalf;
         if (!view.IsCoordinator || _armedIn == view.Id || decided.View.Level < FeatureLevel.ReplicatedState) return;
-        effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
+        _armedIn = view.Id;
+        effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(view.Id));
     }
 
     public void Apply(Event @event)
@@ -52,6 +60,7 @@ internal sealed class StateWait(ManagerView view)
         else if (@event is StateOverdue overdue && overdue.View == view.Id) _overdueIn = overdue.View;
     }
 
+    /// <summary>Returns how far the planner may trust this node's copy of the replicated state.</summary>
     /// <param name="wasCurrent">The copy has been current in some view of this incarnation.</param>
     public StateCurrency Judge(bool wasCurrent)
     {

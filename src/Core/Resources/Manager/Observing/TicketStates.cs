@@ -6,10 +6,11 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Which tickets this cluster holds. A site may run some resources only while it has the ticket for them, which
-/// operators grant and revoke. An arbitrated ticket counts by its lease alone, whatever the replicated state has.
+/// operators grant and revoke. For an arbitrated ticket only its lease counts, and the replicated state is ignored.
 /// </summary>
 internal sealed class TicketStates(ClusterConfiguration configuration)
 {
+    // By ticket: the value of its attribute. Any value other than "granted" means granted, but on standby.
     private readonly SortedDictionary<string, string> _states = new(StringComparer.Ordinal);
     private IReadOnlyList<(string Ticket, LeaseState State)> _leases = [];
 

@@ -10,10 +10,12 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ActionGraph(int capacity)
 {
+    // The work list: steps whose flags have changed, and whose links have yet to be followed.
     private readonly Queue<ClusterAction> _changed = new();
 
     public List<ClusterAction> Actions { get; } = new(capacity);
 
+    /// <summary>Adds a step. With a minimum number of possible predecessors, it is a pseudo-action.</summary>
     public ClusterAction Add(
         string task,
         Instance? instance,
@@ -154,6 +156,7 @@ internal sealed class ActionGraph(int capacity)
 
     private static string Name(ClusterAction action) => $"{action.Instance?.Id ?? action.Node?.Name} {action.Task}";
 
+    /// <summary>Returns the other resource to blame: that of the triggering step, or else that step's own cause.</summary>
     private static Instance? Owner(ClusterAction because, ClusterAction action) =>
         because.Instance is { } other && other != action.Instance ? other : because.Cause;
 }

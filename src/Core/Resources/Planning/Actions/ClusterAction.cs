@@ -112,8 +112,11 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
     {
         List<int>? places = null;
         foreach (var (first, _) in Before)
-            if (first.Place >= 0)
-                (places ??= []).Add(first.Place);
+        {
+            if (first.Place < 0) continue;
+            places ??= [];
+            places.Add(first.Place);
+        }
         return places is { Count: > 1 } ? [.. places.Order().Distinct()] : places?.ToArray() ?? [];
     }
 

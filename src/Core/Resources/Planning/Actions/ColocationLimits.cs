@@ -13,6 +13,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
     public void Apply()
     {
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
+        // Count, unlike Any, calls the method for every resource, which is needed for its effects.
         if (state.Resources.Count(ForbidUnmet) > 0) graph.RuleOut();
         while (LimitDependents()) graph.RuleOut();
     }
@@ -36,14 +37,18 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
                 || colocation.Primary.Top == resource.Top || colocation.Primary.Kind == ResourceKind.Bundle) continue;
             var hosts = _colocations.HostsFor(colocation).ToList();
             foreach (var each in resource.Primitives)
-                if (each is { Target: not null, RemoteNode: null } && IsKept(colocation, each)
-                    && hosts.Exists(host => IsBeside(each, host, colocation)) != colocation.Score > 0)
-                    isNew |= Forbid(table.Of(each), colocation);
+            {
+                if (each is not { Target: not null, RemoteNode: null } || !IsKept(colocation, each)) continue;
+                var isBesidePrimary = hosts.Exists(host => IsBeside(each, host, colocation));
+                var mustBeBesidePrimary = colocation.Score > 0;
+                if (isBesidePrimary != mustBeBesidePrimary) isNew |= Forbid(table.Of(each), colocation);
+            }
         }
 
         return isNew;
     }
 
+    /// <summary>Whether the colocation is enforced. A <c>Quirk</c> imitates Pacemaker, which enforces only some.</summary>
     private bool IsKept(Colocation colocation, Instance dependent) => !state.Has(Quirk.CyclesBreakColocation)
         || (colocation.Score > 0 && (IsBehindUnmanaged(dependent)
             || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));

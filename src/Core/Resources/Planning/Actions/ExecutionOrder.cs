@@ -41,10 +41,14 @@ internal static class ExecutionOrder
         void Append(ClusterAction next, int place)
         {
             Invariant.That(isIn[next.Index]);
-            ordered[next.Place = done++] = next;
+            next.Place = done;
+            ordered[done++] = next;
             foreach (var (then, _) in next.After)
-                if (isIn[then.Index] && --waits[then.Index] == 0 && then.Index < place)
-                    passed.Enqueue(then, then.Index);
+            {
+                if (!isIn[then.Index]) continue;
+                waits[then.Index]--;
+                if (waits[then.Index] == 0 && then.Index < place) passed.Enqueue(then, then.Index);
+            }
         }
     }
 

@@ -59,11 +59,13 @@ internal sealed class MigrationSteps(ActionGraph graph)
         var source = half?.Source ?? instance.RunningOn[0];
         Invariant.That(source != start.Node);
         var arrive = graph.Add(AgentAction.MigrateFrom, instance, start.Node, isRequired: true, "moves alive");
+        // A migration that is half done needs only its migrate_from.
         var first = half is null
             ? graph.Add(AgentAction.MigrateTo, instance, source, isRequired: true, "moves alive")
             : arrive;
         if (first != arrive) ClusterAction.Connect(first, arrive, Link.NeedsFirst);
-        (_moves ??= []).Add(instance.Index, new Move(steps, first, arrive));
+        _moves ??= [];
+        _moves.Add(instance.Index, new Move(steps, first, arrive));
         start.IsPseudo = true;
         foreach (var stop in steps.Stops)
         {
@@ -93,6 +95,8 @@ internal sealed class MigrationSteps(ActionGraph graph)
                 var other = _moves.GetValueOrDefault(before.Instance?.Index ?? -1);
                 if (other is not null && before.Action != AgentAction.Start) continue;
                 var awaited = other?.Arrival ?? before;
+                // Skip a link that would close a cycle.
+
                 if (!move.First.Followers().Contains(awaited.Index))
                     ClusterAction.Connect(awaited, move.First, Link.Order);
             }

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Links the steps of different resources, as constraints, groups and clones demand.</summary>
+/// <summary>Links the steps of different resources, as constraints, groups and clones demand. As in Pacemaker's order constraints, <c>first</c> is the resource that acts first, <c>then</c> is the one that follows, and a task is the name of an action.</summary>
 internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTable steps)
 {
     private const Link Mandatory = Link.RequiresThen | Link.NeedsFirst;
@@ -80,11 +80,13 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                 instance.Definition.IsImplied && instance.Children[index].IsContainer ? Link.NeedsFirst : Mandatory);
             Pair(instance.Children[index - 1], "promote", instance.Children[index], "promote", Mandatory);
             Pair(instance.Children[index], "stop", instance.Children[index - 1], "stop", Link.NeedsFirst);
+            // A "stay" is a stop that cannot happen (see ResourceSteps.Stays).
             Pair(instance.Children[index], "stay", instance.Children[index - 1], "stop", Link.NeedsFirst);
             Pair(instance.Children[index], "demote", instance.Children[index - 1], "demote", Link.NeedsFirst);
         }
     }
 
+    /// <summary>Links two different resources by a constraint, and also in reverse if the constraint is symmetrical.</summary>
     public void Add(OrderConstraint constraint, Instance first, string firstTask, Instance then, string thenTask)
     {
         Invariant.That(first != then);
@@ -99,7 +101,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         // The inverse of an order of two stops is an order of two starts, with its restarts.
         var restarts = !StopOrder.Ends(firstTask) && !StopOrder.Ends(thenTask)
             && !state.Has(Quirk.StopOrdersRestartNothing);
-        var link = constraint.Kind != OrderKind.Mandatory ? Link.Order : restarts ? Mandatory : Link.NeedsFirst;
+        var mandatoryLink = restarts ? Mandatory : Link.NeedsFirst;
+        var link = constraint.Kind == OrderKind.Mandatory ? mandatoryLink : Link.Order;
         Order(then, thenTask, first, firstTask, link, requiresAll: true);
         Applied.Add((then, thenTask, first, firstTask));
     }
@@ -121,13 +124,14 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
 
     private void Order(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
-        // A bundle starts with its containers, and counts as started once the resource inside has, unless that is
-        // disabled.
+        // A bundle's first child is the clone of its containers, and its last child is the resource inside. A bundle starts with its containers, and counts as started once the resource inside has, unless that is disabled.
         if (first is { Kind: ResourceKind.Bundle, Children: [.., var inner] })
-            first = firstTask == "stop"
-                || (firstTask == "start" && Array.TrueForAll(inner.Primitives, each => each.Target is null))
-                ? first.Children[0]
-                : inner;
+        {
+            var meansContainers = firstTask == "stop"
+                || (firstTask == "start" && Array.TrueForAll(inner.Primitives, each => each.Target is null));
+            first = meansContainers ? first.Children[0] : inner;
+        }
+
         if (then.Kind == ResourceKind.Bundle) then = then.Children[thenTask is "start" or "stop" ? 0 : ^1];
         var isAscending = firstTask is "start" or "promote";
         if (first.Clone is { Min: 0 } && then.Clone is { IsInterleaved: true } && isAscending && requiresAll)
@@ -155,11 +159,11 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             return;
         }
 
-        // One running instance is enough for what follows, or as many as clone-min demands.
+        // One running instance is enough for what follows, or as many as clone-min demands. The gate is a pseudo-action that is possible only if that many are.
         var least = state.Has(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
         var gate = graph.Add("running", first, node: null, isRequired: false, least: Math.Max(1, least));
-        // A group runs once its last member does.
         var toGate = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
+        // A group runs once its last member does.
         foreach (var each in first.Children.Select(child => child.Primitives[^1]))
             foreach (var action in StepsOf(each).Of(firstTask))
                 ClusterAction.Connect(action, gate, toGate);
@@ -236,6 +240,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                     ClusterAction.Connect(earlier, later, link);
     }
 
+    /// <summary>Links each step of the first resource for its task to each step of the second resource for its task.</summary>
     /// <param name="holdsOtherNodes">Whether an impossible step also forbids those that follow on other nodes.</param>
     private void Pair(
         Instance first, string firstTask, Instance then, string thenTask, Link link, bool holdsOtherNodes = true)

@@ -26,6 +26,9 @@ internal sealed class OrderSets(ClusterState state, ActionGraph graph, OrderRead
 
     private List<Instance> Members(ResourceSet set) => set.Resources.SelectMany(state.Resolve).ToList();
 
+    private bool HasNoStep(Instance resource, string task) =>
+        Array.TrueForAll(resource.Primitives, each => orders.StepsOf(each).Of(task).Length == 0);
+
     private void Connect(OrderConstraint constraint, ResourceSet earlier, ResourceSet later)
     {
         Invariant.That(earlier != later);
@@ -34,8 +37,9 @@ internal sealed class OrderSets(ClusterState state, ActionGraph graph, OrderRead
         if (!earlier.RequireAll)
         {
             // A stop or a demotion that has no step is done already.
-            if (TaskOf(earlier) is "stop" or "demote" && first.Exists(one => Array.TrueForAll(
-                one.Primitives, each => orders.StepsOf(each).Of(TaskOf(earlier)).Length == 0))) return;
+            var isEnding = TaskOf(earlier) is "stop" or "demote";
+            if (isEnding && first.Exists(one => HasNoStep(one, TaskOf(earlier)))) return;
+            // The gate is a pseudo-action that is possible if any step of the earlier set is.
             var gate = graph.Add("one-or-more", instance: null, node: null, isRequired: false, least: 1);
             foreach (var one in first.SelectMany(each => each.Primitives))
                 foreach (var action in orders.StepsOf(one).Of(TaskOf(earlier)))

@@ -18,13 +18,17 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
                 || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
             if (!isReached || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
             if (!node.Attributes.Flag("probe_complete", otherwise: true)) continue;
-            // A guest that is about to move or to be recovered comes back with nothing inside.
-            if (node.Connection is { Container: { RunningOn: [var host, ..] } container } connection
-                && (container.Target != host || container.MustRestart || connection.Target is null)) continue;
+            if (IsGuestAboutToRestart(node)) continue;
             foreach (var resource in state.Resources) Add(resource, node);
         }
     }
 
+    /// <summary>Whether the node is a guest that is about to move or to be recovered. It comes back with nothing inside, so it needs no probes.</summary>
+    private static bool IsGuestAboutToRestart(Node node)
+    {
+        if (node.Connection is not { Container: { RunningOn: [var host, ..] } container } connection) return false;
+        return container.Target != host || container.MustRestart || connection.Target is null;
+    }
     private void Add(Instance resource, Node node)
     {
         if (resource.Clone is { IsUnique: false })
@@ -71,6 +75,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
             && !begin.IsMigration)
             ClusterAction.Connect(
                 begin, probe, around.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
+        // On a remote node, probe before the connection closes, or after it opens.
         if (node.Connection is { Target: null } ending)
             foreach (var disconnect in table.Of(ending).Stops) ClusterAction.Connect(probe, disconnect, Link.Order);
         else if (node.Connection is { } way && table.Of(way).Start is { } connect)

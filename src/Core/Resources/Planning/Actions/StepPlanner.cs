@@ -27,13 +27,15 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     {
         steps.Start = graph.Add(AgentAction.Start, instance, steps.Node, isRequired: false);
         steps.Promote = graph.Add(AgentAction.Promote, instance, steps.Node, isRequired: false);
-        steps.Start.IsFixed = steps.Promote.IsFixed = true;
+        steps.Promote.IsFixed = true;
+        steps.Start.IsFixed = true;
         if (instance.RunningOn is not [{ IsOnline: true, IsPending: false }, ..])
             graph.Forbid(steps.Start, "unmanaged");
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
-        if (instance is not { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] }
-            || ((instance.IsOrphan || instance.IsFrozen) && state.Has(Quirk.FrozenIsNoCompany)))
+        var isPromotedOnline = instance is { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] };
+        var isOrphanOrFrozen = instance.IsOrphan || instance.IsFrozen;
+        if (!isPromotedOnline || (isOrphanOrFrozen && state.Has(Quirk.FrozenIsNoCompany)))
             graph.Forbid(steps.Promote, "unmanaged");
         if (instance.Target is not null && Refusal(instance, stays: true) is { } refusal)
             graph.Forbid(steps.Start, refusal);
@@ -53,6 +55,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     private void PlanManaged(Instance instance, ResourceSteps steps)
     {
         var target = instance.Target;
+        // The resource stays if it runs on its target, and nowhere else that counts.
         var stays = target is not null && instance.RunningOn.Contains(target);
         // Fencing stops what runs on a lost node. Pacemaker still counts it as a second copy.
         var ignoresLost = state.Options.FencingEnabled
@@ -60,13 +63,10 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         foreach (var node in instance.RunningOn)
             stays &= node == target || (node.IsUnclean && ignoresLost);
         var change = stays ? instance.Change : Change.None;
-        var isBroken = (instance.IsFailed && !instance.RecoversByDemotion) || instance.MustRestart
-            || change == Change.Restart || (instance.IsOnlyInferred && state.Has(Quirk.DoubtfulCopyRestarts))
-            || (instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true });
+        var isBroken = NeedsRestart(instance, change);
         steps.Reloads = change == Change.Reload;
         var leaves = instance.IsActive && (!stays || isBroken);
-        var reason = change == Change.Restart ? "resource definition change"
-            : isBroken ? "failed" : target is null ? "node availability" : "";
+        var reason = StopReason(change, isBroken, target);
         foreach (var node in instance.RunningOn)
             AddStop(instance, node, leaves || instance.Leftovers.Contains(node), reason, steps);
         foreach (var node in instance.Leftovers) AddStop(instance, node, isRequired: true, reason, steps);
@@ -76,18 +76,45 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             arrival.IsMigration = true;
         AddPromotion(instance, leaves, stays, steps);
         if (steps.Start is not { } start) return;
-        if (!stays && !isBroken && instance.Meta["multiple-active"] == "stop_unexpected"
-            && steps.StopOn(target) is { } kept) kept.IsPseudo = start.IsPseudo = true;
+        // With stop_unexpected, only the other copies stop, and the one on the target keeps running.
+        var keepsExpectedCopy = !stays && !isBroken && instance.Meta["multiple-active"] == "stop_unexpected";
+        if (keepsExpectedCopy && steps.StopOn(target) is { } targetStop)
+        {
+            start.IsPseudo = true;
+            targetStop.IsPseudo = true;
+        }
+
         foreach (var stop in steps.Stops)
         {
             if (instance.Leftovers.Contains(stop.Node ?? throw new InvalidOperationException())) continue;
-            // A start that was begun but not confirmed is begun again; that is no restart.
-            ClusterAction.Connect(stop, start, !stays ? Link.NeedsFirst
-                : stop.Node != target ? Link.NeedsFirstToAct
-                : instance.IsStarting ? Link.NeedsFirst | Link.RequiresThen
-                : Link.NeedsFirstToAct | Link.RequiresFirst | Link.RequiresThen);
+            ClusterAction.Connect(stop, start, LinkToStart(stop, instance, stays));
             if (stays && stop.Node == target) start.Undo = stop;
         }
+    }
+
+    private bool NeedsRestart(Instance instance, Change change)
+    {
+        if (instance.IsFailed && !instance.RecoversByDemotion) return true;
+        if (instance.MustRestart || change == Change.Restart) return true;
+        if (instance.IsOnlyInferred && state.Has(Quirk.DoubtfulCopyRestarts)) return true;
+        return instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true };
+    }
+
+    private static string StopReason(Change change, bool needsRestart, Node? target)
+    {
+        if (change == Change.Restart) return "resource definition change";
+        if (needsRestart) return "failed";
+        return target is null ? "node availability" : "";
+    }
+
+    /// <summary>Returns how an instance's start depends on one of its own stops.</summary>
+    private static Link LinkToStart(ClusterAction stop, Instance instance, bool stays)
+    {
+        if (!stays) return Link.NeedsFirst;
+        if (stop.Node != instance.Target) return Link.NeedsFirstToAct;
+        // A start that was begun but not confirmed is begun again; that is no restart.
+        if (instance.IsStarting) return Link.NeedsFirst | Link.RequiresThen;
+        return Link.NeedsFirstToAct | Link.RequiresFirst | Link.RequiresThen;
     }
 
     private void AddStop(Instance instance, Node node, bool isRequired, string reason, ResourceSteps steps)
@@ -97,8 +124,10 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isJoining = node is { IsPending: true, IsUnclean: false };
         if (isJoining) graph.Forbid(stop, "the node is still joining");
         steps.Stops = [.. steps.Stops, stop];
-        if (state.Has(Quirk.DemotesEveryCopy) ? instance.Role != Role.Promoted : !instance.PromotedOn.Contains(node))
-            return;
+        var needsDemotion = state.Has(Quirk.DemotesEveryCopy)
+            ? instance.Role == Role.Promoted
+            : instance.PromotedOn.Contains(node);
+        if (!needsDemotion) return;
         var demote = graph.Add(AgentAction.Demote, instance, node, isRequired, reason);
         if (isJoining) graph.Forbid(demote, "the node is still joining");
         fencing.ReplaceStop(demote, node);
@@ -133,6 +162,13 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         };
     }
 
+    private bool QuorumForbidsPromotion(Instance instance, bool mayKeepRole)
+    {
+        if (state.HasQuorum || instance.Meta["requires"] == "nothing") return false;
+        if (mayKeepRole && state.Options.QuorumPolicy == QuorumPolicy.Freeze) return false;
+        return state.Options.QuorumPolicy != QuorumPolicy.Ignore;
+    }
+
     private void AddPromotion(Instance instance, bool leaves, bool stays, ResourceSteps steps)
     {
         if (instance.EnclosingClone is not { Clone.IsPromotable: true }) return;
@@ -142,9 +178,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         steps.Promote = promote;
         var mayKeepRole = isThere || (state.Has(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
         if (!isWanted) graph.Forbid(promote, "not to be promoted");
-        else if (!state.HasQuorum && instance.Meta["requires"] != "nothing"
-            && !(mayKeepRole && state.Options.QuorumPolicy == QuorumPolicy.Freeze)
-            && state.Options.QuorumPolicy != QuorumPolicy.Ignore) graph.Forbid(promote, "no quorum");
+        else if (QuorumForbidsPromotion(instance, mayKeepRole)) graph.Forbid(promote, "no quorum");
         if (steps.Start is { } start && isWanted)
             ClusterAction.Connect(start, promote, Link.RequiresThen | Link.NeedsFirst);
         fencing.DelayPromotion(promote);

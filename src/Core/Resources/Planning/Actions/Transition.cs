@@ -40,9 +40,15 @@ internal sealed class Transition
     {
         Orders.Read();
         Graph.RuleOut();
-        if (!_state.Has(Quirk.ChangesInPhases) && _state.Resources.Count(ForbidSuccessors) > 0) Graph.RuleOut();
+        // Count, unlike Any, calls ForbidSuccessors for every resource, which is needed for its effects.
+        if (!_state.Has(Quirk.ChangesInPhases))
+        {
+            var limitedClones = _state.Resources.Count(ForbidSuccessors);
+            if (limitedClones > 0) Graph.RuleOut();
+        }
         var colocations = new ColocationLimits(_state, Graph, Steps);
         colocations.Apply();
+        // Repeat until neither the colocations nor the restarts change another step.
         do Graph.Settle();
         while (colocations.LimitDependents() || restarts?.Require() == true);
         new MigrationSteps(Graph).Add(Steps.All);

@@ -69,10 +69,14 @@ internal sealed class ClusterState
 
     /// <summary>Whether this partition may fence the node. Without quorum it may fence only its own members.</summary>
     /// <remarks>A guest needs no device: it ends with its container.</remarks>
-    public bool CanFence(Node node) => node.Connection?.Container is { } container
-        ? Array.TrueForAll(container.RunningOn, at => at.IsOnline || (at.Kind != NodeKind.Guest && CanFence(at)))
-        : Options.FencingEnabled && !LacksFencing
-            && (HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline);
+    public bool CanFence(Node node)
+    {
+        if (node.Connection?.Container is { } container)
+            return Array.TrueForAll(
+                container.RunningOn, at => at.IsOnline || (at.Kind != NodeKind.Guest && CanFence(at)));
+        if (!Options.FencingEnabled || LacksFencing) return false;
+        return HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline;
+    }
 
     public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf([.. Resources]);
 

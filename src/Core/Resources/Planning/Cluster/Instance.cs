@@ -9,6 +9,8 @@ internal sealed class Instance(
     ResourceDefinition definition, string id, Instance? parent, ResourceSettings settings, int nodes)
 {
     private Instance[]? _primitives;
+
+    // By node: why the resource avoids it. Allocated when the first reason is recorded.
     private Reason[]? _bans;
 
     public ResourceDefinition Definition { get; } = definition;
@@ -108,7 +110,7 @@ internal sealed class Instance(
     /// <summary>The id under which nodes record the resource, if that is not its own.</summary>
     public string? RecordedId { get; set; }
 
-    /// <summary>Do nodes record the instances of this clone without their numbers?</summary>
+    /// <summary>Whether nodes record the instances of this clone without their numbers.</summary>
     public bool HasPlainRecords { get; set; }
 
     /// <summary>By node: the placement score.</summary>
@@ -128,6 +130,7 @@ internal sealed class Instance(
     /// <summary>A start was begun, and nothing is known of its end.</summary>
     public bool IsStarting { get; set; }
 
+    /// <summary>The node that placement has chosen; null if the resource is to run nowhere, or is not placed yet.</summary>
     public Node? Target { get; private set; }
 
     public PlacingPhase Phase { get; set; }
@@ -215,9 +218,9 @@ internal sealed class Instance(
         if (Container is not null && RemoteNode is null) return false;
         if (IsExclusive && Mentions[node.Index] != Mention.Exclusive) return false;
         if (node.Kind == NodeKind.Guest && (Definition.IsImplied || Guest is not null)) return false;
-        return !node.IsRemote
-            || (!IsFenceDevice && RemoteNode is null
-            && node.Attributes.Flag("resource-discovery-enabled", otherwise: true));
+        if (!node.IsRemote) return true;
+        return !IsFenceDevice && RemoteNode is null
+            && node.Attributes.Flag("resource-discovery-enabled", otherwise: true);
     }
 
     public void PreferPromotion(Node node, int score, Reason reason) =>
@@ -235,20 +238,36 @@ internal sealed class Instance(
         var wasFinal = Scores[node.Index] <= Score.MinusInfinity;
         var isFinal = score <= Score.MinusInfinity;
         Scores[node.Index] = Score.Add(Scores[node.Index], score);
-        if (isFinal && !wasFinal) _bans?[node.Index] = default;
+        if (isFinal && !wasFinal) ClearBan(node.Index);
         if (isFinal || (score < 0 && !wasFinal)) RuleOut(node, reason);
     }
 
     /// <summary>Records a reason, and changes no score.</summary>
-    public void RuleOut(Node node, Reason reason) =>
-        (_bans ??= new Reason[Scores.Length])[node.Index] = BanOn(node).Or(reason);
+    public void RuleOut(Node node, Reason reason)
+    {
+        _bans ??= new Reason[Scores.Length];
+        _bans[node.Index] = BanOn(node).Or(reason);
+    }
 
     /// <summary>Records the reason of the scores that have become negative, and drops outweighed ones.</summary>
     public void Blame(Reason reason)
     {
         for (var i = 0; i < Scores.Length; i++)
-            if (Scores[i] >= 0) _bans?[i] = default;
-            else if (!(_bans ??= new Reason[Scores.Length])[i].Exists) _bans[i] = reason;
+        {
+            if (Scores[i] >= 0)
+            {
+                ClearBan(i);
+                continue;
+            }
+
+            _bans ??= new Reason[Scores.Length];
+            if (!_bans[i].Exists) _bans[i] = reason;
+        }
+    }
+
+    private void ClearBan(int nodeIndex)
+    {
+        if (_bans is not null) _bans[nodeIndex] = default;
     }
 
     public void RunOn(Node node, Role role)
@@ -276,6 +295,7 @@ internal sealed class Instance(
         return RecordedId ?? (clone.HasPlainRecords ? Definition.Id : Id);
     }
 
+    /// <summary>Assigns the primitive to a node, or to none, and moves its use of capacity there.</summary>
     public void Place(Node? node)
     {
         Invariant.That(IsPrimitive);

@@ -3,8 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Finds instances by their ids, and by those that nodes may use instead. Nodes record most resources in the order of
-/// the configuration, so the next one that is asked for is usually the next one in the list.
+/// Finds instances by their ids, and by the aliases that nodes may use instead. Nodes record most resources in the order of the configuration, so a lookup first tries the entry after the one that was found last.
 /// </summary>
 internal sealed class InstanceIndex(int capacity)
 {

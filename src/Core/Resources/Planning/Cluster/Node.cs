@@ -62,11 +62,11 @@ internal sealed class Node(int index, NodeDefinition definition)
     public SortedDictionary<string, int> Capacity =>
         field ??= new SortedDictionary<string, int>(StringComparer.Ordinal);
 
-    /// <summary>May a resource be started here?</summary>
+    /// <summary>Whether a resource may be started here.</summary>
     public bool IsAvailable => !IsStandby && !IsShuttingDown && !IsPending && !IsUnderMaintenance
         && (IsRemote ? IsReachable && (Kind == NodeKind.Guest || !IsUnclean) : IsOnline && !IsUnclean);
 
-    /// <summary>Will the cluster have a connection to this remote node?</summary>
+    /// <summary>Whether the cluster will have a connection to this remote node.</summary>
     private bool IsReachable => Connection is { Target: not null, Container: null or { Target: not null } };
 
     public void Fence(string reason)
@@ -96,7 +96,7 @@ internal sealed class Node(int index, NodeDefinition definition)
         FenceReason = null;
     }
 
-    /// <summary>Takes what a resource needs from the node's capacity, or gives it back.</summary>
+    /// <summary>Subtracts a resource's needs from the node's capacity if the sign is 1, or adds them back if it is -1.</summary>
     public void Use(KeyValuePair<string, int>[] needs, int sign)
     {
         Invariant.That(sign is 1 or -1);

@@ -83,10 +83,12 @@ internal static class RemoteNodes
     /// <summary>A guest is fenced by a restart of its container.</summary>
     public static void RecoverGuest(Node node)
     {
-        if (node is { IsUnclean: true, Connection.Container: { IsActive: true } container })
-            container.MustRestart = container.IsFailed = true;
+        if (node is not { IsUnclean: true, Connection.Container: { IsActive: true } container }) return;
+        container.IsFailed = true;
+        container.MustRestart = true;
     }
 
+    /// <summary>Derives whether a remote node is shutting down, under maintenance, online, or to be fenced.</summary>
     public static void Read(ClusterState state, Node node)
     {
         Invariant.That(node.IsRemote);
@@ -112,7 +114,8 @@ internal static class RemoteNodes
             var isLost = container.IsFailed || container.RunningOn.Concat(connection.RunningOn)
                 .Any(at => at is { IsUnclean: true, IsOnline: false, IsRemote: false });
             if (isLost) node.IsOnline = false;
-            if (container.IsActive && !node.IsOnline && (isLost || connection.IsActive)) node.Fence("guest is unclean");
+            var isDownButMayRun = container.IsActive && !node.IsOnline;
+            if (isDownButMayRun && (isLost || connection.IsActive)) node.Fence("guest is unclean");
         }
     }
 }

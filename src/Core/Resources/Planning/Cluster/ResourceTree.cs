@@ -64,6 +64,8 @@ internal sealed class ResourceTree(ClusterState state)
     public static Instance Part(Instance instance, string plain) =>
         instance.FindPart(plain) ?? throw new InvariantViolation($"{instance.Id} has no {plain}");
 
+    /// <summary>Creates and registers an instance with all its descendants.</summary>
+    /// <param name="number">The instance number within the enclosing clone; -1 outside of clones.</param>
     private Instance Build(ResourceDefinition definition, Instance? parent, int number, bool isOrphan = false)
     {
         Invariant.That(parent is not null || number < 0);

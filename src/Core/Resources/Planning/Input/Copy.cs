@@ -44,7 +44,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     public bool IsBroken => State is >= CopyState.Broken and <= CopyState.Blocked;
 
     /// <summary>Returns this copy marked for a restart, because a resource that it needs has been deleted.</summary>
-    /// <param name="isOfRole">Only the promoted role has needed that.</param>
+    /// <param name="isOfRole">Only the promoted role needed the deleted resource.</param>
     public Copy WithRestart(bool isOfRole) => (State, isOfRole) switch
     {
         (CopyState.Started, false) => this with { State = CopyState.Broken, Fault = ReasonKind.LostPrerequisite },
@@ -77,11 +77,18 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
             (ResourceState.Failed, OnFail.Block) => new(CopyState.Blocked),
             _ => Ending(situation, resource),
         };
-        var fault = status.State == ResourceState.Failed || status.Demands > OnFail.Restart
-            || copy.State == CopyState.BrokenRole ? ReasonKind.Failed
-            : status.Demands != OnFail.Restart ? ReasonKind.None
-            : status.IsOutdated ? ReasonKind.Redefined : ReasonKind.Restart;
-        return copy with { Fault = fault, PromotionScore = ScoreOf(situation, resource, node, status.State) };
+        return copy with
+        {
+            Fault = FaultOf(status, copy.State), PromotionScore = ScoreOf(situation, resource, node, status.State),
+        };
+    }
+
+    private static ReasonKind FaultOf(in ResourceStatus status, CopyState state)
+    {
+        if (status.State == ResourceState.Failed || status.Demands > OnFail.Restart || state == CopyState.BrokenRole)
+            return ReasonKind.Failed;
+        if (status.Demands != OnFail.Restart) return ReasonKind.None;
+        return status.IsOutdated ? ReasonKind.Redefined : ReasonKind.Restart;
     }
 
     public static Copy OnDetached(DetachedNodes detached, Resource resource, NodeId node)
@@ -102,9 +109,10 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     {
         if (!resource.IsPromotable) return null;
         // A healthy primary yields neither to a replica that has promoted itself, nor to a score that is out of date.
-        var isDoubtful = situation.Table[node, resource.Index] is var status
-            && (status.HasOverdueScore || status.IsFailedPrimary
-                || (status.FailCount > 0 && state is ResourceState.Failed or ResourceState.Stopping))
+        var status = situation.Table[node, resource.Index];
+        var isFailing = status.FailCount > 0 && state is ResourceState.Failed or ResourceState.Stopping;
+        var isSuspect = status.HasOverdueScore || status.IsFailedPrimary || isFailing;
+        var isDoubtful = isSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
         var score = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful
             ? StalePolicy.ScoreOf(state)

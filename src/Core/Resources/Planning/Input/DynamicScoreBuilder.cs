@@ -24,8 +24,7 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     public void Add(ResourceGroup group)
     {
         AddBans(group);
-        // Skip followers: their score is added to their primary's, and two bonuses would make INFINITY and tie with a
-        // command (a-switchover-works-beside-a-degraded-node).
+        // Skip followers (groups colocated with another): their score is added to their primary's, and two bonuses would make INFINITY and tie with a command (scenario a-switchover-works-beside-a-degraded-node).
         if (situation.Unsteady.Overlaps(situation.Members) && !model.Followers.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
                 if (group.Scores[node.Index] >= 0)
@@ -50,7 +49,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
 
     private void Ban(ResourceGroup group, NodeSet nodes, ReasonKind why, string? subject = null, int member = -1)
     {
-        if ((nodes &= situation.Members).IsEmpty) return;
+        nodes &= situation.Members;
+        if (nodes.IsEmpty) return;
         all.Add(new Wish(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(why, subject)));
     }
 
@@ -88,6 +88,7 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
         {
             var index = group.Members[i].Index;
             var id = group.Members[i].Id;
+            // A ban of a critical member applies to the whole group (-1), except where the group is blocked.
             var (member, spared) = i < critical ? (-1, blocked) : (index, NodeSet.Empty);
             var before = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
             Ban(group, (table.BannedOn(index) | before) - spared, ReasonKind.Failures, id, member);

@@ -15,7 +15,7 @@ internal sealed class InitialState
         var model = input.Model;
         State = new ClusterState(configuration)
         {
-            Has = _ => false,
+            Has = _ => false, // No quirk of Pacemaker applies.
             PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.IdOf(node)].PromotionScore,
         };
         _input = input;
@@ -23,11 +23,11 @@ internal sealed class InitialState
         _nodes = new Node[input.Nodes.Length];
         foreach (var definition in model.Input.Nodes) Add(new Node(State.Nodes.Count, definition));
         _tree.Build(State.Input.Resources);
+        // By resource: its first instance, from which the right instance of a clone is found.
         var samples = new Instance[model.Related.Length];
         foreach (var instance in State.Primitives) samples[instance.Definition.Index] ??= instance;
 
-        // Broken instances of a clone get the last numbers, which are the first to go
-        // (a-failed-probe-does-not-displace-a-healthy-instance).
+        // Add broken instances of a clone in a second pass, so that they get the last numbers, which are the first to go (scenario a-failed-probe-does-not-displace-a-healthy-instance).
         foreach (var isLate in (ReadOnlySpan<bool>)[false, true])
             foreach (var node in model.Cluster.AllNodes)
                 for (var i = 0; i < samples.Length && input.Nodes[node.Index].IsPresent; i++)
@@ -47,7 +47,8 @@ internal sealed class InitialState
     {
         var id = _input.Model.IdOf(node);
         var now = _input.Nodes[id.Index];
-        State.Add(_nodes[id.Index] = node);
+        _nodes[id.Index] = node;
+        State.Add(node);
         State.SetAttributes(node, [_input.AttributesOf(id, _input.Model.RulesReadScores)]);
         node.IsOnline = now.IsPresent;
         node.IsStandby = now.IsEmptied;

@@ -8,12 +8,17 @@ internal static class LossPolicies
     private const string Freeze = "freeze";
     private const string Stop = "stop";
 
+    /// <summary>Returns the constraints with the policies that apply now; the same list if none differs.</summary>
     public static IReadOnlyList<TicketConstraint> InForce(IReadOnlyList<TicketConstraint> all, in Situation situation)
     {
         TicketConstraint[]? changed = null;
         for (var i = 0; i < all.Count; i++)
-            if (PolicyOf(all[i], situation) is var policy && policy != all[i].LossPolicy)
-                (changed ??= [.. all])[i] = all[i] with { LossPolicy = policy };
+        {
+            var policy = PolicyOf(all[i], situation);
+            if (policy == all[i].LossPolicy) continue;
+            changed ??= [.. all];
+            changed[i] = all[i] with { LossPolicy = policy };
+        }
         return changed ?? all;
     }
 

@@ -39,6 +39,8 @@ internal sealed class PlanningInput
 {
     private readonly (long Date, bool IsStale, IReadOnlyList<TicketState> Tickets) _cluster;
     private readonly IReadOnlyList<TicketConstraint> _tickets;
+
+    // Indexed by resource times the number of nodes, plus node.
     private Copy[] _copies;
 
     public PlanningInput(SchedulerModel model, in Situation situation, Losses losses)
@@ -56,10 +58,13 @@ internal sealed class PlanningInput
         // A detached node counts as one under maintenance, so that what depends on its resources keeps running.
         var detached = losses.Spared & situation.Detached.Described;
         foreach (var node in cluster.AllNodes)
-            Nodes[node.Index] = situation.Members.Contains(node) ? OfMember(situation, node, failed, losses.Fence)
-                : detached.Contains(node)
-                    ? new(ReasonKind.Absent, IsPresent: true, IsUnderMaintenance: true, situation.Facts?[node.Index])
-                : new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Facts: null);
+        {
+            if (situation.Members.Contains(node)) Nodes[node.Index] = OfMember(situation, node, failed, losses.Fence);
+            else if (detached.Contains(node))
+                Nodes[node.Index] = new(
+                    ReasonKind.Absent, IsPresent: true, IsUnderMaintenance: true, situation.Facts?[node.Index]);
+            else Nodes[node.Index] = new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Facts: null);
+        }
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in situation.Members | detached)
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
@@ -92,8 +97,12 @@ internal sealed class PlanningInput
 
     /// <summary>Where the role runs now without a failure.</summary>
     public NodeSet RunningOn(ResourceRole role) => Model.Cluster.AllNodes.Where(node =>
-        this[role.Resource, node].State is var state
-        && (state == CopyState.Promoted || (state == CopyState.Started && !role.IsPromoted)));
+        this[role.Resource, node].State switch
+        {
+            CopyState.Promoted => true,
+            CopyState.Started => !role.IsPromoted,
+            _ => false,
+        });
 
     /// <summary>Returns a copy of this input in which those instances have no promotion score.</summary>
     public PlanningInput WithoutScores(IEnumerable<(int Resource, NodeId Node)> instances)
@@ -152,13 +161,16 @@ internal sealed class PlanningInput
         return new(ban, IsPresent: true, isLeftAlone, facts, situation.Flapping.Contains(node), isLeaving);
     }
 
-    private static GroupInput OfGroup(in Situation situation, ResourceGroup group) => new(
-        !situation.IsWanted[group.Index] ? ReasonKind.Disabled
-            : situation.KeptDownOn(group).IsEmpty ? ReasonKind.None : ReasonKind.KeptDown,
-        situation.EnabledMembersOf(group),
-        situation.IsManaged[group.Index]
-            && (group.MultipleActive != MultipleActivePolicy.Block || situation.RunsTwiceOn(group).IsEmpty),
-        MigrationLimits.IsAllowed(group, situation));
+    private static GroupInput OfGroup(in Situation situation, ResourceGroup group)
+    {
+        var stop = ReasonKind.None;
+        if (!situation.IsWanted[group.Index]) stop = ReasonKind.Disabled;
+        else if (!situation.KeptDownOn(group).IsEmpty) stop = ReasonKind.KeptDown;
+        var enabledMembers = situation.EnabledMembersOf(group);
+        var isManaged = situation.IsManaged[group.Index]
+            && (group.MultipleActive != MultipleActivePolicy.Block || situation.RunsTwiceOn(group).IsEmpty);
+        return new(stop, enabledMembers, isManaged, MigrationLimits.IsAllowed(group, situation));
+    }
 
     private ResourceDefinition Define(ResourceGroup group, bool isGrounded)
     {

@@ -16,14 +16,16 @@ internal sealed class RestartOrder
     // By group: the starts and promotions that it needs.
     private readonly ILookup<int, (int Group, AgentAction Action)> _needs;
 
-    public RestartOrder(ClusterConfiguration configuration) => _needs = (
-        from order in configuration.Orders
-        where order is { Kind: OrderKind.Mandatory, Symmetrical: true, Sets: [] }
-            and { FirstAction: "start" or "promote", ThenAction: "start" or "promote" }
-        select order).ToLookup(
-        order => configuration.FindGroupWith(order.Then),
-        order => (configuration.FindGroupWith(order.First),
-            order.FirstAction == "start" ? AgentAction.Start : AgentAction.Promote));
+    public RestartOrder(ClusterConfiguration configuration)
+    {
+        var startOrders = configuration.Orders.Where(
+            order => order is { Kind: OrderKind.Mandatory, Symmetrical: true, Sets: [] }
+                and { FirstAction: "start" or "promote", ThenAction: "start" or "promote" });
+        _needs = startOrders.ToLookup(
+            order => configuration.FindGroupWith(order.Then),
+            order => (configuration.FindGroupWith(order.First),
+                order.FirstAction == "start" ? AgentAction.Start : AgentAction.Promote));
+    }
 
     /// <summary>Whether a stop of the group may delay a start.</summary>
     public bool Concerns(ResourceGroup group) => _needs.Contains(group.Index);
@@ -35,6 +37,7 @@ internal sealed class RestartOrder
             return;
         var delayed = new SortedSet<(int Group, AgentAction Action)>();
         var open = new Queue<int>();
+        // Begin with the groups that are stopping or about to, and delay all that they need, directly or not.
         foreach (var action in actions)
             if (IsStop(action.Action))
                 open.Enqueue(model.GroupOf(action.Resource).Index);
@@ -48,6 +51,8 @@ internal sealed class RestartOrder
                 if (delayed.Add(need))
                     open.Enqueue(need.Group);
         var table = situation.Table;
+        // Delay an action only if its role is active nowhere.
+
         actions.RemoveAll(each => delayed.Contains((model.GroupOf(each.Resource).Index, each.Action))
             && (each.Action == AgentAction.Start
                 ? table.RunningOn(each.Resource)

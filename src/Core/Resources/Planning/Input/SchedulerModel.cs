@@ -18,6 +18,8 @@ internal sealed class SchedulerModel
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
 
     private readonly StalePolicy _disputed;
+
+    // By the scheduler's node index, which sorts the nodes by name: the node's id.
     private readonly NodeId[] _nodes;
     private readonly ResourceGroup[] _groupOf;
 
@@ -39,17 +41,7 @@ internal sealed class SchedulerModel
         var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
         RelatedGroups = [.. configuration.Resources.Select(each => related[each.Index].ToArray())];
         KeptApart = KeepApart(configuration);
-        RoleRivals = (
-            from each in configuration.Colocations
-            where each is
-                { Score: <= Score.MinusInfinity, DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted }
-                and ({ DependentRole: Role.Promoted } or { PrimaryRole: Role.Promoted })
-            from dependent in MembersOf(configuration, each.Dependent)
-            from primary in MembersOf(configuration, each.Primary)
-            let one = new StopStep(dependent, each.DependentRole == Role.Promoted)
-            let other = new StopStep(primary, each.PrimaryRole == Role.Promoted)
-            from pair in new[] { (Own: one, Rival: other), (Own: other, Rival: one) }
-            select pair).ToLookup(pair => pair.Own.Index, pair => pair.Rival);
+        RoleRivals = FindRoleRivals(configuration);
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         Input = InputOf(configuration);
         Stale = new StalePolicy(configuration);
@@ -83,10 +75,11 @@ internal sealed class SchedulerModel
     public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
 
     /// <summary>
-    /// By group: the resources and promoted roles that it follows, and the head of that chain, which stops last.
+    /// By group: the groups whose node or promoted role it follows by a colocation, and the head of that chain of colocations, which stops last.
     /// </summary>
     public ILookup<int, ResourceGroup> PrimariesOf { get; }
 
+    /// <summary>Whether a location rule reads a promotion score, which is an attribute named <c>master-</c> and the resource.</summary>
     public bool RulesReadScores { get; }
 
     /// <summary>The groups that a mandatory colocation leaves no choice of a node.</summary>
@@ -156,12 +149,12 @@ internal sealed class SchedulerModel
         foreach (var group in configuration.Groups)
         foreach (var node in configuration.AllNodes)
         {
-                var (score, reason) = ScopeRules.Outside(group, configuration).Contains(node)
-                    ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
-                    : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
-                if (score != 0) locations.Add(
-                    LocationOf(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
-            }
+            var (score, reason) = ScopeRules.Outside(group, configuration).Contains(node)
+                ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
+                : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
+            if (score == 0) continue;
+            locations.Add(LocationOf(new(group.Index, Member: -1, Nodes: default, score, Role: default, reason), node));
+        }
 
         locations.AddRange(configuration.Locations.Select(
             each => each with { Resources = [.. each.Resources.Select(id => NameOf(configuration, id))] }));
@@ -233,7 +226,8 @@ internal sealed class SchedulerModel
 
     private static string NameOf(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneEnding;
 
-    /// <param name="isOfRole">A role in a colocation or an order is that of any instance of the clone.</param>
+    /// <summary>Returns the scheduler's name for the id of a resource or group.</summary>
+    /// <param name="isOfRole">The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.</param>
     private static string NameOf(ClusterConfiguration configuration, string id, bool isOfRole = false) =>
         (isOfRole ? InstanceRoles.CloneOf(configuration, id) : null)
         ?? (configuration.FindGroup(id) is >= 0 and var group ? NameOf(configuration.Groups[group]) : id);
@@ -295,7 +289,7 @@ internal sealed class SchedulerModel
     private static KeyValuePair<string, int>[] Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
         [.. amounts.Select(each => KeyValuePair.Create(each.Key, Score.Clamp(each.Value)))];
 
-    /// <summary>A union-find in which the lowest resource stands for its set.</summary>
+    /// <summary>Computes <c>Related</c> with a union-find in which the lowest resource stands for its set.</summary>
     private int[] Relate()
     {
         var related = new int[Cluster.Resources.Count];
@@ -316,9 +310,29 @@ internal sealed class SchedulerModel
         int RootOf(string id)
         {
             var at = MembersOf(Cluster, id).First();
-            while (related[at] != at) at = related[at] = related[related[at]];
+            while (related[at] != at)
+            {
+                related[at] = related[related[at]]; // Path halving.
+                at = related[at];
+            }
             return at;
         }
+    }
+
+    private static ILookup<int, StopStep> FindRoleRivals(ClusterConfiguration configuration)
+    {
+        var pairs =
+            from each in configuration.Colocations
+            where each is
+                { Score: <= Score.MinusInfinity, DependentRole: not Role.Unpromoted, PrimaryRole: not Role.Unpromoted }
+                and ({ DependentRole: Role.Promoted } or { PrimaryRole: Role.Promoted })
+            from dependent in MembersOf(configuration, each.Dependent)
+            from primary in MembersOf(configuration, each.Primary)
+            let one = new StopStep(dependent, each.DependentRole == Role.Promoted)
+            let other = new StopStep(primary, each.PrimaryRole == Role.Promoted)
+            from pair in new[] { (Own: one, Rival: other), (Own: other, Rival: one) }
+            select pair;
+        return pairs.ToLookup(pair => pair.Own.Index, pair => pair.Rival);
     }
 
     /// <summary>See <see cref="KeptApart"/>.</summary>
@@ -355,6 +369,7 @@ internal sealed class SchedulerModel
                 : each is { PrimaryRole: Role.Promoted, Score: > 0 }
             select (each.Dependent, primary))
             .ToLookup(each => cluster.FindGroupWith(each.Dependent), each => each.primary);
+        // Find the head of each chain by pointer jumping: every pass doubles the distance covered.
         var heads = Groups.Select(group => direct[group.Index].FirstOrDefault(group)).ToArray();
         for (var reach = 1; reach < heads.Length; reach *= 2)
             for (var i = 0; i < heads.Length; i++)

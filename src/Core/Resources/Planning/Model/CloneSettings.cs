@@ -6,7 +6,7 @@ internal sealed record CloneSettings(int Max, bool IsPromotable, int PromotedMax
     /// <summary>The name of <see cref="HasNamedInstances"/> in a CIB. Pacemaker has no such attribute.</summary>
     public const string NamedInstances = "named-instances";
 
-    /// <summary>Are the instances different from each other, each with its own number?</summary>
+    /// <summary>Whether the instances differ from each other, each with its own number.</summary>
     public bool IsUnique { get; init; }
 
     /// <summary>Each instance has its own definition, with its own id and constraints.</summary>

@@ -26,15 +26,19 @@ public sealed record LocationConstraint(
     /// </summary>
     internal Reason Reason
     {
-        get => field.Exists ? field
-            : new(Discovery == Never ? ReasonKind.Discovery : Node is null ? ReasonKind.Rule : ReasonKind.Location, Id);
+        get
+        {
+            if (field.Exists) return field;
+            if (Discovery == Never) return new(ReasonKind.Discovery, Id);
+            return new(Node is null ? ReasonKind.Rule : ReasonKind.Location, Id);
+        }
         init;
     }
 }
 
 /// <summary>Several resources that a constraint names together.</summary>
-/// <param name="Sequential">Are they also constrained among themselves, in their order?</param>
-/// <param name="RequireAll">Must all be active for what follows, or is one enough?</param>
+/// <param name="Sequential">Whether they are also constrained among themselves, in their order.</param>
+/// <param name="RequireAll">Whether all must be active for what follows. Otherwise one is enough.</param>
 public sealed record ResourceSet(
     IReadOnlyList<string> Resources, bool Sequential, bool RequireAll, string? Action, Role Role, int? Score);
 
@@ -80,7 +84,7 @@ public sealed record OrderConstraint(
                 new([then], Sequential: true, RequireAll: true, thenAction, Role.Unknown, Score: null),
             ]);
 
-    /// <summary>The action as it stands before a resource in the sentence of an order.</summary>
+    /// <summary>Returns the prefix that names the action before a resource in the text of an order. A start has none.</summary>
     public static string Word(string action) => action == "start" ? "" : action + " ";
 
     /// <summary>The action that undoes the given one.</summary>

@@ -28,8 +28,8 @@ public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
 }
 
 /// <summary>What the cluster has recorded of a node, with Pacemaker's names.</summary>
-/// <param name="InCluster">Does the messaging layer count it as a member? Null if it was never seen.</param>
-/// <param name="ProcessOnline">Does its cluster manager answer?</param>
+/// <param name="InCluster">Whether the messaging layer counts it as a member; null if it was never seen.</param>
+/// <param name="ProcessOnline">Whether its cluster manager answers.</param>
 /// <param name="Join">How far it has come in joining: down, pending or member.</param>
 /// <param name="Expected">What it should be: member, or down once it was told to leave.</param>
 public sealed record NodeRecord(

@@ -71,7 +71,7 @@ public sealed record OperationDefinition(
 /// <summary>The containers of a bundle: each replica is one container, its address and its connection.</summary>
 /// <param name="Technology">The agent of the container: docker, podman or rkt.</param>
 /// <param name="FirstAddress">The first of the replicas' addresses; null if they have none.</param>
-/// <param name="HasConnection">Does a remote executor run inside?</param>
+/// <param name="HasConnection">Whether a remote executor runs inside.</param>
 public sealed record ContainerDefinition(
     string Technology,
     int Replicas,

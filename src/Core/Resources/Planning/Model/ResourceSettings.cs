@@ -1,8 +1,7 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// The options of a resource that decide its placement and its steps. An option that is null is inherited from the
-/// group or clone around the resource, and else has the default that its reader names.
+/// The options of a resource that decide its placement and its steps. An option that is null is inherited from the group or clone around the resource. If it is still null, the code that reads it applies a default.
 /// </summary>
 /// <remarks>
 /// A cluster of Ocf sets them from its configuration. Only a CIB has them as text: <c>MetaAttributes</c> reads that,
@@ -37,6 +36,7 @@ internal sealed record ResourceSettings
     /// <summary>Set for a clone alone, and not inherited.</summary>
     public CloneSettings? AsClone { get; init; }
 
+    /// <summary>Returns these settings, with unset options inherited from the enclosing resource.</summary>
     public ResourceSettings Within(ResourceSettings? outer) => outer is null ? this : this with
     {
         TargetRole = TargetRole ?? outer.TargetRole,

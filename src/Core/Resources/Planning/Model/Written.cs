@@ -6,8 +6,12 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Parses booleans, scores and durations in Pacemaker's notation.</summary>
 public static class Written
 {
+    /// <summary>A duration with more digits is read as zero.</summary>
+    private const int MaxDurationDigits = 15;
+
     public static bool IsTrue(string text) => text.ToLowerInvariant() is "true" or "on" or "yes" or "y" or "1";
 
+    /// <summary>Parses a score. A fraction is dropped, and a text that is no number gives zero.</summary>
     public static int Score(string text) => text switch
     {
         "INFINITY" or "+INFINITY" => Resources.Score.Infinity,
@@ -24,7 +28,7 @@ public static class Written
     {
         if (text.StartsWith('P')) return IsoDuration(text);
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();
-        if (digits is 0 or > 15) return 0;
+        if (digits is 0 or > MaxDurationDigits) return 0;
         var number = long.Parse(text.AsSpan(0, digits), CultureInfo.InvariantCulture);
         return text[digits..].Trim().ToLowerInvariant() switch
         {
@@ -50,6 +54,7 @@ public static class Written
             }
 
             inTime |= letter == 'T';
+            // Seconds per unit. M means minutes after the T, and months of 30 days before it.
             total += number * letter switch
             {
                 'D' => 86_400,

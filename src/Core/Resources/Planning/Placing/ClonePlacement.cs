@@ -18,6 +18,8 @@ internal sealed class ClonePlacement(
     /// </summary>
     private readonly bool[] _isBanned = Array.ConvertAll(clone.Scores, score => score < 0);
 
+
+    // The clone's scores that count for the promoted role; null to use its ordinary scores.
     private int[]? _forPromotion;
     private int _placed;
 
@@ -38,7 +40,7 @@ internal sealed class ClonePlacement(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
         if (_settings.IsPromotable && !state.Has(Quirk.FollowersMovePrimary))
             _forPromotion = colocations.ForPromotion(clone);
-        clone.Blame(default);
+        clone.Blame(default); // Drops the reasons recorded for nodes whose score is not negative.
         colocations.MergeDependentScores(clone);
         if (state.Has(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
@@ -49,8 +51,14 @@ internal sealed class ClonePlacement(
         clone.PlacingOrder = instances;
         var displaces = state.Has(Quirk.InstancesDisplace);
         var areAlike = !_settings.IsUnique && !displaces;
-        do Keep(instances, limit);
-        while (!displaces && (areAlike ? TryPlaceSpare(instances, limit) : TryPlaceNext(instances)));
+        // Alternate between keeping the instances that can stay, and placing one that cannot.
+        while (true)
+        {
+            Keep(instances, limit);
+            if (displaces) break;
+            var hasPlaced = areAlike ? TryPlaceSpare(instances, limit) : TryPlaceNext(instances);
+            if (!hasPlaced) break;
+        }
         foreach (var instance in instances) Place(instance, limit);
         if (state.Has(Quirk.MovingGroupOverlooked)) KeepLimit(instances, limit);
         if (areAlike) KeepInPlace(instances);
@@ -75,7 +83,8 @@ internal sealed class ClonePlacement(
         var open = instances.FindAll(each => each.Phase == PlacingPhase.Open);
         if (!open.Exists(each => HomeOf(each, limit) is not null)) return false;
         var spare = open.Find(each => HomeOf(each, limit) is null || !Placement.IsManaged(each.Primitives[0]));
-        Place(spare ??= open[^1], limit);
+        spare ??= open[^1];
+        Place(spare, limit);
         Invariant.That(spare.Phase == PlacingPhase.Placed);
         return true;
     }
@@ -212,9 +221,7 @@ internal sealed class ClonePlacement(
         // A part that cannot be moved holds the whole instance, and keeps other instances from its node.
         var held = Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
-            if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index]
-                || (held is not null && node != held)
-                || (instance.Definition.IsImplied && instance.Lead.Scores[node.Index] <= Score.MinusInfinity))
+            if (IsRuledOut(instance, node, limit, held))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                 {
                     each.Scores[node.Index] = Score.MinusInfinity;
@@ -230,6 +237,13 @@ internal sealed class ClonePlacement(
         _onNode[target.Index]++;
         _placed++;
         Invariant.That(_placed <= clone.Children.Length);
+    }
+
+    private bool IsRuledOut(Instance instance, Node node, int limit, Node? pinnedNode)
+    {
+        if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index]) return true;
+        if (pinnedNode is not null && node != pinnedNode) return true;
+        return instance.Definition.IsImplied && instance.Lead.Scores[node.Index] <= Score.MinusInfinity;
     }
 
     private void AddPromotionScores()
@@ -256,11 +270,14 @@ internal sealed class ClonePlacement(
     {
         Invariant.That(_settings.IsPromotable);
         var isKnown = instance.IsKnownOn.Contains(true);
-        if (!_settings.IsUnique && isKnown && !instance.RunningOn.Contains(node)
-            && (Array.Exists(clone.Primitives, peer => peer.RunningOn.Contains(node))
-                || Array.TrueForAll(clone.Primitives, peer => !peer.IsKnownOn[node.Index]))) return null;
+        var mayBelongToPeer = !_settings.IsUnique && isKnown && !instance.RunningOn.Contains(node);
+        if (mayBelongToPeer && IsOccupiedOrUnprobed(node)) return null;
         return state.PromotionScoreOf(instance, node);
     }
+
+    private bool IsOccupiedOrUnprobed(Node node) =>
+        Array.Exists(clone.Primitives, peer => peer.RunningOn.Contains(node))
+        || Array.TrueForAll(clone.Primitives, peer => !peer.IsKnownOn[node.Index]);
 
     private void Promote()
     {
@@ -277,9 +294,9 @@ internal sealed class ClonePlacement(
         {
             var first = instance.Primitives[0];
             if (first.Target is not { } node) continue;
+            var hasRoom = onNode[node.Index] < _settings.PromotedNodeMax && promoted < _settings.PromotedMax;
             var isPromoted = Placement.IsManaged(first)
-                ? node.IsAvailable && instance.PromotionScore >= 0 && onNode[node.Index] < _settings.PromotedNodeMax
-                    && promoted < _settings.PromotedMax && MayPromote(instance)
+                ? node.IsAvailable && instance.PromotionScore >= 0 && hasRoom && MayPromote(instance)
                 : first.Role == Role.Promoted;
             if (!isPromoted) continue;
             promoted++;
@@ -289,9 +306,12 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
-    private Role RoleToKeep(Instance instance) => state.Has(Quirk.RoleMovesWithInstance)
-        ? instance.Primitives.Max(each => each.Role)
-        : instance.Primitives[0] is { Target: { } node } one && one.RunningOn.Contains(node) ? one.Role : Role.Stopped;
+    private Role RoleToKeep(Instance instance)
+    {
+        if (state.Has(Quirk.RoleMovesWithInstance)) return instance.Primitives.Max(each => each.Role);
+        var first = instance.Primitives[0];
+        return first.Target is { } node && first.RunningOn.Contains(node) ? first.Role : Role.Stopped;
+    }
 
     private static bool MayPromote(Instance instance) =>
         instance.Settings.TargetRole is not (Role.Unpromoted or Role.Stopped)
@@ -304,6 +324,7 @@ internal sealed class ClonePlacement(
         if (first.Target is not { } node) return Score.MinusInfinity;
         if (!Placement.IsManaged(first) && first.Role == Role.Promoted) return Score.Infinity;
         var attributes = instance.Primitives.Select(each => AttributeScore(each, node)).OfType<int>().ToList();
+        // Without any reported score, the score is negative, so the instance is normally not promoted.
         var score = attributes.Count == 0 ? -1 : attributes.Aggregate(0, Score.Add);
         foreach (var (preferred, value, _) in first.PromotionPreferences)
             if (preferred == node)
@@ -313,8 +334,13 @@ internal sealed class ClonePlacement(
         if (score < 0) return score;
         var colocationsRank = state.Has(Quirk.ColocationRanksPromotion);
         if (colocationsRank && colocations.BindsPromotion(first, node)) score = Score.Infinity;
-        // The clone's preference for the node never outweighs a colocation that wants the promotion elsewhere.
-        return colocationsRank && colocations.PromotionScore(first, node, score) is < 0 and var own ? own
-            : colocations.PromotionScore(first, node, Score.Add(score, (_forPromotion ?? clone.Scores)[node.Index]));
+        if (colocationsRank)
+        {
+            // The clone's preference for the node never outweighs a colocation that wants the promotion elsewhere.
+            var withoutPreference = colocations.PromotionScore(first, node, score);
+            if (withoutPreference < 0) return withoutPreference;
+        }
+
+        return colocations.PromotionScore(first, node, Score.Add(score, (_forPromotion ?? clone.Scores)[node.Index]));
     }
 }

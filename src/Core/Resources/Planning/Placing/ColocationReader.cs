@@ -34,9 +34,14 @@ internal sealed class ColocationReader(ClusterState state)
         foreach (var child in instance.Children) ReadGroups(child);
         if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("collocated", otherwise: true)) return;
         for (var index = 1; index < instance.Children.Length; index++)
-            Add(new Colocation(Colocation.OfGroup, instance.Children[index], Role.Unknown, instance.Children[index - 1],
-                Role.Unknown, Score.Infinity, "#uname", instance.Children[index].Settings.IsCritical != false
-                    && instance.Children[index] is not { Definition.IsImplied: true, RemoteNode: not null }));
+        {
+            var member = instance.Children[index];
+            var influences = member.Settings.IsCritical != false
+                && member is not { Definition.IsImplied: true, RemoteNode: not null };
+            Add(new Colocation(
+                Colocation.OfGroup, member, Role.Unknown, instance.Children[index - 1], Role.Unknown, Score.Infinity,
+                "#uname", influences));
+        }
     }
 
     /// <summary>
@@ -83,7 +88,7 @@ internal sealed class ColocationReader(ClusterState state)
     {
         Invariant.That(Math.Abs(score) <= Score.Infinity);
         if (score == 0) return;
-        // One side alone may stand for several resources.
+        // Only one of the two sides may stand for several resources.
         var ones = state.Resolve(dependent);
         var others = state.Resolve(primary);
         if (ones.Length > 1 && others.Length > 1) return;
@@ -99,9 +104,12 @@ internal sealed class ColocationReader(ClusterState state)
     /// <summary>
     /// Returns the role that matters for a colocation. It is unknown for a resource that is never promoted.
     /// </summary>
-    private static Role RoleIn(Instance resource, Role role) => role == Role.Started
-        || (resource.Kind != ResourceKind.Bundle && (resource.Clone ?? resource.EnclosingClone?.Clone) is not
-            { IsPromotable: true }) ? Role.Unknown : role;
+    private static Role RoleIn(Instance resource, Role role)
+    {
+        var mayBePromoted = resource.Kind == ResourceKind.Bundle
+            || (resource.Clone ?? resource.EnclosingClone?.Clone) is { IsPromotable: true };
+        return mayBePromoted && role != Role.Started ? role : Role.Unknown;
+    }
 
     private static void Add(Colocation colocation)
     {

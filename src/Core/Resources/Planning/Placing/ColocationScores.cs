@@ -10,6 +10,12 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ColocationScores(ClusterState state)
 {
+    /// <summary>The finite score with which a replica's connection prefers the member that hosts its container.</summary>
+    private const int ConnectionAffinity = 10_000;
+
+    /// <summary>The longest chain of colocations whose scores are merged.</summary>
+    private const int MaxMergeDepth = 200;
+
     /// <summary>
     /// Returns all colocations in which a primitive is the dependent. The first member of a group represents the whole
     /// group.
@@ -20,7 +26,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (instance is { Parent: null, Primaries: [] }) return [];
         var all = instance.Primaries.AsEnumerable();
         var inner = instance;
-        for (var outer = instance.Parent; outer is not null; (inner, outer) = (outer, outer.Parent))
+        for (var outer = instance.Parent; outer is not null; outer = outer.Parent)
         {
             // What is in a container goes where the container goes.
             if (outer.Clone is not null)
@@ -31,6 +37,7 @@ internal sealed class ColocationScores(ClusterState state)
 
             if (outer.Kind is ResourceKind.Group or ResourceKind.Bundle && outer.Children[0] != inner) break;
             all = all.Concat(Enumerable.Reverse(outer.Primaries));
+            inner = outer;
         }
 
         // Among colocations with the same primary, those of a group or clone come first, in order, and then the
@@ -92,7 +99,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (colocation is { Dependent: { RemoteNode: not null, Parent.Definition.IsImplied: true } }
             and { Primary.Target: not { IsRemote: true } })
         {
-            colocation = colocation with { Score = 10_000 };
+            colocation = colocation with { Score = ConnectionAffinity };
             isIntent = false;
         }
         if (hosts.Count == 0 && !isIntent && colocation.Score < Score.Infinity) return;
@@ -111,9 +118,7 @@ internal sealed class ColocationScores(ClusterState state)
             foreach (var node in state.Nodes)
                 if (!hosts.Exists(host => AreAlike(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
-            if (isIntent && colocation is { Primary.Clone: not null, PrimaryRole: var role }
-                && (role == Role.Promoted || (role == Role.Unpromoted && state.Has(Quirk.RoleColocationsPlace))))
-                PreferBestInstance(colocation.Primary, scores);
+            if (isIntent && FollowsRoleOfClone(colocation)) PreferBestInstance(colocation.Primary, scores);
         }
         else
         {
@@ -121,6 +126,13 @@ internal sealed class ColocationScores(ClusterState state)
             foreach (var host in hosts.DistinctBy(each => each.Attributes[colocation.Attribute]))
                 Follow(colocation, host, scores, isIntent);
         }
+    }
+
+    private bool FollowsRoleOfClone(Colocation colocation)
+    {
+        if (colocation.Primary.Clone is null) return false;
+        return colocation.PrimaryRole == Role.Promoted
+            || (colocation.PrimaryRole == Role.Unpromoted && state.Has(Quirk.RoleColocationsPlace));
     }
 
     /// <summary>
@@ -135,6 +147,7 @@ internal sealed class ColocationScores(ClusterState state)
                 scores[node] = Score.Add(scores[node], instance.Scores[node]);
     }
 
+    /// <summary>Adds the colocation's score to the nodes that are like the host. Without a host, subtracts it from all nodes.</summary>
     private void Follow(Colocation colocation, Node? host, int[] scores, bool isIntent)
     {
         Invariant.That(colocation.Score < Score.Infinity);
@@ -180,6 +193,7 @@ internal sealed class ColocationScores(ClusterState state)
     private bool Influences(Colocation colocation, Instance primary) => colocation.Influences
         || (state.Has(Quirk.StoppedIsInfluenced) && !Array.Exists(primary.Primitives, each => each.IsActive));
 
+    /// <summary>Returns the promotion score on the node, adjusted by the colocations of and with the promoted role.</summary>
     public int PromotionScore(Instance instance, Node node, int score)
     {
         Invariant.That(instance.IsPrimitive);
@@ -209,12 +223,16 @@ internal sealed class ColocationScores(ClusterState state)
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
+    /// <summary>Adds the scaled scores of the colocation's dependent to the given scores, and recursively those of its own dependents.</summary>
+    /// <param name="sign">-1 after an odd number of negative colocations in the chain, otherwise 1.</param>
+    /// <param name="group">The group that the chain has last entered, whose own dependents are skipped.</param>
+    /// <param name="owner">The resource on which the reasons for negative scores are recorded, if any.</param>
     private void Add(
         Colocation colocation, int[] scores, int sign, int depth, Instance? group = null, Instance? owner = null)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = First(colocation.Dependent);
-        if (dependent.IsMergingScores || depth > 200) return;
+        if (dependent.IsMergingScores || depth > MaxMergeDepth) return;
         var next = (int[])scores.Clone();
         foreach (var node in state.Nodes)
             next[node.Index] = Score.Add(
@@ -243,7 +261,7 @@ internal sealed class ColocationScores(ClusterState state)
         : state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute))
             .Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
 
-    /// <summary>A container on a remote node is reached through the member that has the connection with that.</summary>
+    /// <summary>Returns the node that counts as the host. A container on a remote node is reached through the member that holds that node's connection.</summary>
     private static Node NodeFor(Instance dependent, Node node)
     {
         Invariant.That(node.Connection?.Target is not { IsRemote: true });
@@ -254,12 +272,13 @@ internal sealed class ColocationScores(ClusterState state)
     private static Instance First(Instance instance) =>
         instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? First(instance.Children[0]) : instance;
 
+    /// <summary>Weights a dependent's score by a colocation's score, as a fraction of infinity.</summary>
     public static int Scale(int intent, int score)
     {
         Invariant.That(Math.Abs(intent) <= Score.Infinity);
         if (intent == 0 || (intent < 0 && score < 0)) return 0;
         if (Math.Abs(score) >= Score.Infinity) return score > 0 ? intent : -intent;
-        // Pacemaker rounds away from zero towards the sign of the colocation, even if the wish is to avoid a node.
+        // Pacemaker rounds a result of zero towards the sign of the colocation, even if the dependent avoids the node.
         var scaled = (int)((long)intent * score / Score.Infinity);
         return scaled != 0 ? scaled : Math.Sign(score);
     }
@@ -302,11 +321,15 @@ internal sealed class ColocationScores(ClusterState state)
             ? [speaker]
             : speaker.PlacingOrder.Select(First);
         foreach (var instance in candidates)
-            if (instance.Target is { } node && Fits(instance, role)
-                && !(speaker.Clone is not null
-                    && (instance.IsBlocked || (instance.IsFrozen && state.Has(Quirk.FrozenIsNoCompany)))))
-                yield return node;
+            if (instance.Target is { } node && Fits(instance, role))
+            {
+                var isIgnored = speaker.Clone is not null && IsBlockedOrFrozen(instance);
+                if (!isIgnored) yield return node;
+            }
     }
+
+    private bool IsBlockedOrFrozen(Instance instance) =>
+        instance.IsBlocked || (instance.IsFrozen && state.Has(Quirk.FrozenIsNoCompany));
 
     private static bool Fits(Instance instance, Role role) => role switch
     {

@@ -8,6 +8,11 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class InstanceOrder(ClusterState state, Instance clone) : IComparer<Instance>
 {
+    // The ranks: an instance may stay on its node, has no usable node, or has a negative score where it runs.
+    private const int MayStay = 0;
+    private const int Homeless = 1;
+    private const int Unwanted = 2;
+
     private readonly bool _unwantedLast = state.Has(Quirk.UnwantedInstancesLast);
 
     public int Compare(Instance? one, Instance? other)
@@ -17,10 +22,10 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
         var second = other.Lead;
         var order = MayWait(first).CompareTo(MayWait(second));
         if (order == 0 && !MayWait(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
-        if (order == 0) order = (Rank(first) == 2).CompareTo(Rank(second) == 2);
+        if (order == 0) order = (Rank(first) == Unwanted).CompareTo(Rank(second) == Unwanted);
         if (order == 0) order = second.BestPromotionScore.CompareTo(first.BestPromotionScore);
         if (order == 0) order = Rank(first).CompareTo(Rank(second));
-        if (order == 0 && Rank(first) == 1)
+        if (order == 0 && Rank(first) == Homeless)
         {
             order = MustRecover(first).CompareTo(MustRecover(second));
             if (order == 0) order = Best(second).CompareTo(Best(first));
@@ -30,7 +35,7 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
             if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
         }
 
-        if (order == 0 && Rank(first) != 1)
+        if (order == 0 && Rank(first) != Homeless)
         {
             var here = first.RunningOn[0];
             var there = second.RunningOn[0];
@@ -46,14 +51,13 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
     /// stop does not count for that.
     /// </summary>
     private bool MayWait(Instance instance) => Placement.IsManaged(instance)
-        || (_unwantedLast && instance.IsBlocked && instance.Parent == clone && Rank(instance) == 2);
+        || (_unwantedLast && instance.IsBlocked && instance.Parent == clone && Rank(instance) == Unwanted);
 
-    /// <summary>Zero if the instance may stay, two if it is unwanted where it runs, one if it has no home.</summary>
     private int Rank(Instance instance) => instance.RunningOn switch
     {
-        [var node, ..] when node.IsAvailable => instance.Scores[node.Index] >= 0 ? 0 : 2,
-        [{ IsOnline: true } node, ..] when _unwantedLast && instance.Scores[node.Index] < 0 => 2,
-        _ => 1,
+        [var node, ..] when node.IsAvailable => instance.Scores[node.Index] >= 0 ? MayStay : Unwanted,
+        [{ IsOnline: true } node, ..] when _unwantedLast && instance.Scores[node.Index] < 0 => Unwanted,
+        _ => Homeless,
     };
 
     /// <summary>

@@ -18,8 +18,7 @@ internal sealed class NodeChoice(ClusterState state)
             if (instance.Scores[node.Index] >= 0 && node.IsAvailable)
                 _possible.Add(node);
         var nodes = _possible;
-        if (instance.SettledOn is { } home && nodes.Contains(home) && IsBest(home, instance.Scores)
-            && (!state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home))) return home;
+        if (instance.SettledOn is { } home && MayStayOn(instance, home)) return home;
         if (state.Options.CountsCapacity) nodes = WithRoom(instance, reservations);
         Node? best = null;
         foreach (var node in nodes)
@@ -29,6 +28,12 @@ internal sealed class NodeChoice(ClusterState state)
         // A resource that has no reason to move stays.
         return instance.Scores[best.Index] > 0 && instance.Scores[current.Index] == instance.Scores[best.Index]
             ? current : best;
+    }
+
+    private bool MayStayOn(Instance instance, Node home)
+    {
+        if (!_possible.Contains(home) || !IsBest(home, instance.Scores)) return false;
+        return !state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home);
     }
 
     private List<Node> WithRoom(Instance instance, Reservations? reservations)

@@ -28,6 +28,7 @@ internal sealed class Placement(ClusterState state)
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Load == 0));
         new ColocationReader(state).Read();
+        // Place the connections of remote nodes first, because they decide which of those nodes are available.
         foreach (var node in state.Nodes)
         {
             if (node.Connection is not { EnclosingClone: null } connection) continue;
@@ -36,10 +37,7 @@ internal sealed class Placement(ClusterState state)
             Place(connection);
             node.ReadConnection();
             if (connection is { Target: null, IsFailed: true, Container: null }) RemoteNodes.Reset(state, connection);
-            // Fence the node, because nothing can stop its resources any more.
-            if (connection is { Target: null, IsActive: true } && state.Options.FencingEnabled
-                && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean) && MayRunAnything(node)
-                && connection is not { Container: not null, RunningOn: [{ IsOnline: true }] })
+            if (IsLostWithResources(node, connection))
                 node.Fence("resources may be active but connection is unrecoverable");
             RemoteNodes.RecoverGuest(node);
         }
@@ -47,6 +45,14 @@ internal sealed class Placement(ClusterState state)
         foreach (var resource in state.Options.CountsCapacity ? ResourceOrder.Of(state) : state.Resources)
             Place(resource);
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
+    }
+
+    /// <summary>Whether a remote node must be fenced, because its connection is lost for good and nothing can stop its resources any more.</summary>
+    private bool IsLostWithResources(Node node, Instance connection)
+    {
+        if (connection is not { Target: null, IsActive: true } || !state.Options.FencingEnabled) return false;
+        if (!Array.TrueForAll(connection.RunningOn, host => host.IsUnclean) || !MayRunAnything(node)) return false;
+        return connection is not { Container: not null, RunningOn: [{ IsOnline: true }] };
     }
 
     private bool MayRunAnything(Node node) => Array.Exists(state.Primitives, each => each.RunningOn.Contains(node)
@@ -73,7 +79,7 @@ internal sealed class Placement(ClusterState state)
     public Node? PlacePrimitive(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        instance.Blame(default);
+        instance.Blame(default); // Drops the reasons recorded for nodes whose score is not negative.
         var rolesPlace = state.Has(Quirk.RoleColocationsPlace);
         foreach (var colocation in ColocationScores.PrimariesOf(instance))
         {

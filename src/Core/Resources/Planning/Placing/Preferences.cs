@@ -22,10 +22,7 @@ internal sealed class Preferences(ClusterState state)
         }
     }
 
-    /// <summary>
-    /// Adds each node's base score to the resource and its children. In an opt-in cluster a resource also needs a
-    /// constraint for each node on which it may run, which <c>Close</c> enforces.
-    /// </summary>
+    /// <summary>Adds each node's base score to the resource and its children.</summary>
     private void Open(Instance instance)
     {
         Invariant.That(instance.Scores.Length == state.Nodes.Count);
@@ -34,6 +31,7 @@ internal sealed class Preferences(ClusterState state)
         foreach (var child in instance.Children) Open(child);
     }
 
+    /// <summary>Bans the resource from the nodes that no constraint admits it to, in an opt-in cluster or with exclusive discovery, and adds the nodes' health scores.</summary>
     private void Close(Instance instance)
     {
         Invariant.That(instance.Mentions.Length == state.Nodes.Count);
@@ -140,12 +138,16 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         foreach (var node in state.Nodes)
         {
-            var isOut = instance.Home is { } home
-                ? node != home
-                : node.IsReserved || (node.IsRemote && (instance.IsFenceDevice || instance.RemoteNode is not null))
-                    || (node.Kind == NodeKind.Guest && (instance.Guest is not null || instance.Definition.IsImplied));
-            if (isOut) instance.Scores[node.Index] = Score.MinusInfinity;
+            var isExcluded = instance.Home is { } home ? node != home : !CanHost(node, instance);
+            if (isExcluded) instance.Scores[node.Index] = Score.MinusInfinity;
         }
+    }
+
+    private static bool CanHost(Node node, Instance instance)
+    {
+        if (node.IsReserved) return false;
+        if (node.IsRemote && (instance.IsFenceDevice || instance.RemoteNode is not null)) return false;
+        return node.Kind != NodeKind.Guest || (instance.Guest is null && !instance.Definition.IsImplied);
     }
 
     private static void Stick(Instance instance)
@@ -153,9 +155,10 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         // What the cluster does not manage sticks to every node on which it runs.
         if (instance.RunningOn.Length > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
-        var stickiness = !Placement.IsManaged(instance) ? Score.Infinity
-            : instance.Settings.Stickiness
-                ?? (instance.EnclosingClone is null || instance.Definition.IsImplied ? 0 : 1);
+        var defaultStickiness = instance.EnclosingClone is null || instance.Definition.IsImplied ? 0 : 1;
+        var stickiness = Placement.IsManaged(instance)
+            ? instance.Settings.Stickiness ?? defaultStickiness
+            : Score.Infinity;
         foreach (var node in instance.RunningOn)
             instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], stickiness);
     }

@@ -9,6 +9,7 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class Reservations
 {
+    /// <summary>By instance: whether its needs are included in the sums.</summary>
     private readonly bool[] _isCounted;
 
     /// <summary>By node: the sums for each priority and kind of need.</summary>

@@ -12,8 +12,7 @@ internal enum QuorumPolicy
 }
 
 /// <summary>
-/// The cluster-wide options, under Pacemaker's names. Options that an Ocf cluster does not set default to the value at
-/// which the planner leaves the matter to the manager, as it does with fencing.
+/// The cluster-wide options, under Pacemaker's names. An Ocf cluster sets only some of them. The others have defaults that turn the feature off in the planner, because the manager handles it; fencing is an example.
 /// </summary>
 internal sealed record ClusterOptions
 {
@@ -50,7 +49,7 @@ internal sealed record ClusterOptions
 
     public PlacementStrategy PlacementStrategy { get; init; }
 
-    /// <summary>Do the resources' needs count at all?</summary>
+    /// <summary>Whether placement considers the capacity that resources use.</summary>
     public bool CountsCapacity => PlacementStrategy != PlacementStrategy.Default;
 
     public NodeHealthStrategy HealthStrategy { get; init; }
