@@ -141,20 +141,23 @@ public sealed class ClaimJudge
         if (Scenario.Features.Count > 0) yield break;
         foreach (var step in Scenario.Steps)
         {
-            var what = !_stepsThatRan.Contains(step.Index) ? "never ran"
-                : !_hasHit.GetValueOrDefault(step.Index, true) ? "hit no node"
-                : !HasShown(step.Index, facts) ? "had no effect, because that action did not run there afterwards"
-                : null;
-            if (what is null) continue;
+            if (DescribeMissingEffect(step.Index, facts) is not { } problem) continue;
             var name = step.Id == "" ? $"{step.Index + 1}" : $"'{step.Id}'";
             var subject = step.Id == "" ? $"step {name}" : step.Id;
             yield return new Remark(
-                RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) {what}");
+                RemarkKind.StepNeverRan, subject, step.Line, $"step {name} ({step.Verb.Kind.Name}) {problem}");
         }
     }
 
-    private bool HasShown(int step, IFacts facts) =>
-        _faults.GetValueOrDefault(step, []) is var faults && (faults is [] || faults.Any(each => each.HasShown(facts)));
+    /// <summary>Says why the step had no effect; null if it had one.</summary>
+    private string? DescribeMissingEffect(int step, IFacts facts)
+    {
+        if (!_stepsThatRan.Contains(step)) return "never ran";
+        if (!_hasHit.GetValueOrDefault(step, true)) return "hit no node";
+        var faults = _faults.GetValueOrDefault(step, []);
+        var hasShown = faults is [] || faults.Any(each => each.HasShown(facts));
+        return hasShown ? null : "had no effect, because that action did not run there afterwards";
+    }
 
     private ClaimTracker Track(Claim claim) => claim.Kind switch
     {

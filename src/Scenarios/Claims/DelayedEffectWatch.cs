@@ -28,6 +28,7 @@ internal sealed class DelayedEffectWatch(Claim claim)
     {
         if (_stepRanAt is not { } since) return;
         if (FalseSince is not null && now > since + claim.Within) _stepRanAt = null;
+        // Judge evaluates the claim's condition. It returns null if this world cannot tell.
         else if (claim.That.Judge(facts) == false) FalseSince ??= now;
         else FalseSince = null;
     }

@@ -8,12 +8,18 @@ namespace Ocf.Scenarios;
 internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
     private readonly DelayedEffectWatch _delayedEffect = new(claim);
+
+    // When the oldest open obligation began; null if none is open. A negative After means the start of the run.
     private TimeSpan? _openSince = claim.After < 0 ? TimeSpan.Zero : null;
     private TimeSpan? _trueSince;
     private TimeSpan _metAt;
     private bool _met;
+
+    // The condition's values when it was last not true, and their digest, which avoids formatting them again.
     private string _last = "nothing was observed";
     private ulong? _lastDigest;
+
+    // Whether this world could not evaluate the condition in the last observation, and its values if so at a deadline.
     private bool _isUnknown;
     private string _unknown = "";
 
@@ -71,12 +77,16 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
             if (_trueSince is { } from && from < now) _break = (now, now - from, Claim.That.Explain(facts));
             _trueSince = null;
             _wasAffected = true;
-            if (now >= deadline) Miss(deadline, Claim.That.Explain(facts));
-            else if (Claim.That.Digest(facts) is var digest && digest != _lastDigest)
+            if (now >= deadline)
             {
-                _last = Claim.That.Explain(facts);
-                _lastDigest = digest;
+                Miss(deadline, Claim.That.Explain(facts));
+                return;
             }
+
+            var digest = Claim.That.Digest(facts);
+            if (digest == _lastDigest) return;
+            _last = Claim.That.Explain(facts);
+            _lastDigest = digest;
             return;
         }
 

@@ -24,10 +24,15 @@ public sealed record LimitTally(
     };
 
     /// <summary>Creates the tally of the values that one run measured.</summary>
-    public static LimitTally Of(string metric, LimitBound bound, ulong seed, IReadOnlyList<long> values) => new(
-        metric, bound, values.Count, values.Count(each => each < bound.Value), values.Count(each => each > bound.Value),
-        values.Sum(each => (decimal)each),
-        values.Count == 0 ? 0 : LimitJudge.IsUpper(bound) ? values.Max() : values.Min(), values.Count == 0 ? 0 : seed);
+    public static LimitTally Of(string metric, LimitBound bound, ulong seed, IReadOnlyList<long> values)
+    {
+        var below = values.Count(each => each < bound.Value);
+        var above = values.Count(each => each > bound.Value);
+        var sum = values.Sum(each => (decimal)each);
+        if (values.Count == 0) return new(metric, bound, Count: 0, below, above, sum, Worst: 0, WorstSeed: 0);
+        var worst = LimitJudge.IsUpper(bound) ? values.Max() : values.Min();
+        return new(metric, bound, values.Count, below, above, sum, worst, seed);
+    }
 
     public LimitTally Plus(LimitTally other)
     {
@@ -44,5 +49,10 @@ public sealed record LimitTally(
         };
     }
 
-    private int SideOf(long rank) => rank <= Below ? -1 : rank <= Count - Above ? 0 : 1;
+    /// <summary>Compares the value at this position in sorted order, counted from 1, with the bound's value.</summary>
+    private int SideOf(long rank)
+    {
+        if (rank <= Below) return -1;
+        return rank <= Count - Above ? 0 : 1;
+    }
 }

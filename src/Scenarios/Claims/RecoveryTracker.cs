@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
+    // Null until the claim's step has run. A negative step index means that the claim refers to a time, not to a step.
     private TimeSpan? _deadline = claim.After < 0 ? claim.Within : null;
     private bool _hasReachedDeadline;
     private bool _isClosed;

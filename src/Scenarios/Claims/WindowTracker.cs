@@ -4,6 +4,7 @@ namespace Ocf.Scenarios;
 /// Evaluates an <c>always</c>, <c>never</c> or <c>sometimes</c> claim during its window, the part of the run to which
 /// it applies. The result says what was actually covered, because a window that never opened proves nothing.
 /// </summary>
+/// <remarks>A window lasts from <c>From</c> to <c>Until</c>, while its <c>During</c> step runs and its <c>Outside</c> step does not. A negative step index means that no step is named; <c>From</c> and <c>Until</c> then give a time.</remarks>
 internal sealed class WindowTracker : ClaimTracker
 {
     private bool _fromReached;
@@ -28,11 +29,15 @@ internal sealed class WindowTracker : ClaimTracker
     /// False while the claim waits for its window to open or, if the window has an end, to close. A <c>sometimes</c>
     /// claim does not keep the run going once its condition has had a chance to be seen.
     /// </summary>
-    public override bool IsDecided =>
-        Failure is not null
-        || _seenAt is not null
-        || _untilReached
-        || (_wasOpen && Claim.Window.Until is null && (Claim.Window.During < 0 || !_inDuring));
+    public override bool IsDecided
+    {
+        get
+        {
+            if (Failure is not null || _seenAt is not null || _untilReached) return true;
+            var awaitsEnd = Claim.Window.Until is not null || (Claim.Window.During >= 0 && _inDuring);
+            return _wasOpen && !awaitsEnd;
+        }
+    }
 
     public override TimeSpan? NextDeadline
     {

@@ -17,10 +17,12 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
         if (!_barriers.TryGetValue(key, out var join))
         {
             var parties = random.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
-            _barriers[key] = join = new JoinBarrier(
-                $"{Id}/{key}", parties, parties == BarrierParties.Count ? (int)random.Between(2, 4) : 0,
+            var count = parties == BarrierParties.Count ? (int)random.Between(2, 4) : 0;
+            join = new JoinBarrier(
+                $"{Id}/{key}", parties, count,
                 parties == BarrierParties.Nodes ? [.. Stage.Cluster.Names.Take(2)] : [],
                 (PartyLoss)random.Below(parties == BarrierParties.Joined ? 2 : 3));
+            _barriers[key] = join;
         }
 
         new Party(this, node, random).Begin(join);
@@ -44,7 +46,8 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
                 ? null
                 : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
             var expired = RandomSource.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
-            _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{++_arrivals}", timeout, expired)));
+            _arrivals++;
+            _entry = Ask(new EnterBarrier(FirstCall, new BarrierArrival($"{_arrivals}", timeout, expired)));
             if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
         }
 

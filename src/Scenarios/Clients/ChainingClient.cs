@@ -19,5 +19,9 @@ internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Ran
         IsWaiting = true;
     }
 
-    protected sealed override void Receive(ClientAnswer answer) => (IsWaiting, _next) = (false, After(answer));
+    protected sealed override void Receive(ClientAnswer answer)
+    {
+        _next = After(answer);
+        IsWaiting = false;
+    }
 }

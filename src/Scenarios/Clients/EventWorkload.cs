@@ -49,7 +49,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         if (_last is not null && random.Below(5) == 0) return _last;
         var text = $"{Id}/{++_published}";
         TimeSpan? retention = random.Below(5) == 0 ? TimeSpan.FromSeconds(random.Below(5)) : null;
-        return _last = new PublishEvent(
+        _last = new PublishEvent(
             DrawTopic(random),
             text,
             random.OneOf("a", "b"),
@@ -58,6 +58,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
             retention,
             text,
             Timeout);
+        return _last;
     }
 
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, RandomSource random, ReadEvents first)
@@ -78,6 +79,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         {
             _isAnswered = true;
             IsWaiting = false;
+            // Place is the index of the topic that the events come from.
             if (answer is EventsTold response)
                 _places[response.Place] = _places[response.Place] with { After = response.Last };
         }

@@ -23,7 +23,10 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
     protected override void BeginOn(NodeId node, RandomSource random)
     {
         if (_auditor is null)
-            (_auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"))).OnWake();
+        {
+            _auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"));
+            _auditor.OnWake();
+        }
         if (random.Below(4) == 0) new AskingClient(this, node, random, NextMessage).Begin(NextMessage(random));
         else if (random.Below(4) == 0) new Operator(this, node, random).Begin(new ListQueue(Id, After: 0));
         else new Worker(this, node, random).Begin(new JoinQueue(Id));
@@ -51,8 +54,9 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
             {
                 if (got.Text.EndsWith(Ordered, StringComparison.Ordinal) && RandomSource.Below(8) == 0)
                     return new ReturnToQueue(LastCall);
-                if (got.Number % 3 > 0 || got.Attempt > QueuedEntry.FirstAttempts + 1)
-                    return new FinishInQueue(FirstCall, got.Token);
+                // Taking the next message without finishing this one counts as a failed attempt.
+                var succeeds = got.Number % 3 > 0 || got.Attempt > QueuedEntry.FirstAttempts + 1;
+                if (succeeds) return new FinishInQueue(FirstCall, got.Token);
             }
 
             if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
@@ -92,9 +96,10 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         public void OnWake()
         {
             queue.Stage.Wake(Timeout.Ticks, this);
-            Ended();
+            Ended(); // Closes the connection of the previous listing.
             if (queue.HasMore || queue.Stage.DrawRunning(random) is not { } node) return;
-            (_node, _link) = (node, queue.Stage.Connect(node, this));
+            _link = queue.Stage.Connect(node, this);
+            _node = node;
             List(0);
         }
 
@@ -103,6 +108,7 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
             if (answer is QueueListed([.., var last], IsMore: true)) List(last.Number);
             if (Noted.Contains(answer)) return;
             Noted.Add(answer);
+            // Report the listing as a whole client: its request, its answer, and null for its end.
             foreach (var what in new Message?[] { new ListQueue(queue.Id, After: 0), answer, null })
                 queue.Stage.Note(_node, new ProgramTalked(this, what));
         }

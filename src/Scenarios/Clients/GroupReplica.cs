@@ -83,6 +83,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
         ReadOnlySpan<ulong> parts = [heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)];
         foreach (var part in parts) _digest = unchecked((_digest ^ part) * Prime);
         if (heard.IsLoss) _lineage = unchecked(_lineage * Prime ^ _digest);
+        // A membership change has no sender, and is not compared.
         return heard.From == default || judge(heard with { Line = _lineage }, _digest);
     }
 }

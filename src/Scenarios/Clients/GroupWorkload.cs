@@ -26,6 +26,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
 
     private sealed class Member(GroupWorkload workload, NodeId node, RandomSource random) : IWorkingClient
     {
+        /// <summary>The number of the call that joins the group. Later requests use it to name the membership.</summary>
         private const ulong Place = 1;
 
         private IClientLink? _link;
@@ -48,9 +49,10 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             _group = group;
             _link = workload.Stage.Connect(node, this);
             // Some clients specify no rules, so separate partitions may create the same group with different rules.
-            var rules = _link.Session % 4 == 0 ? default
-                : group == "g1" ? new GroupRules(IsClosed: false, AsksMembers: false, GroupQuorumRule.LastView)
+            var groupRules = group == "g1"
+                ? new GroupRules(IsClosed: false, AsksMembers: false, GroupQuorumRule.LastView)
                 : new GroupRules(IsClosed: true, AsksMembers: false);
+            var rules = _link.Session % 4 == 0 ? default : groupRules;
             var join = new JoinGroup(group, $"{_link.Session}", IsMember: true, rules, KeepsState: true);
             workload.Stage.Note(node, new ProgramTalked(this, join));
             _link.Ask(Place, join);
@@ -61,7 +63,9 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         public void OnWake()
         {
             if (_isOver) return;
-            if (_left-- == 0)
+            var isFinished = _left == 0;
+            _left--;
+            if (isFinished)
             {
                 _link?.End(Place, hasDied: random.Below(2) == 0);
                 Ended();
@@ -70,7 +74,8 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
 
             if (_others.Count > 0 && random.Below(20) == 0)
                 Act(GroupItemKind.Expelled, _others[(int)random.Below(_others.Count)], content: default);
-            var say = _parts % LongMessageJudge.Parts > 0 || random.Below(6) == 0 ? NextPart() : NextMessages();
+            var isInLongMessage = _parts % LongMessageJudge.Parts > 0;
+            var say = isInLongMessage || random.Below(6) == 0 ? NextPart() : NextMessages();
             _link?.Ask(++_call, say);
             workload.Work(this, random);
         }
@@ -137,7 +142,8 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         {
             workload._order.Receive(message, ref _last);
             if (message.IsRest || message.From != _self) return;
-            if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_receivedCount)
+            _receivedCount++;
+            if (BitConverter.ToInt32(message.Content.Bytes.Span) != _receivedCount)
                 workload.Stage.ReportWrongAnswer("a client does not hear what it has said itself, once and in order");
         }
 
@@ -148,6 +154,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         {
             if (_isOver) return;
             _isOver = true;
+            // A null message tells the checkers that the client has ended.
             workload.Stage.Note(node, new ProgramTalked(this, What: null));
             _link?.Close();
             workload.BeginAnother(random);

@@ -24,6 +24,9 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
 
     private sealed class Client(HolderWorkload workload, NodeId node, RandomSource random) : IWorkingClient
     {
+        /// <summary>The number of the client's only call. The entry is held for as long as that call lasts.</summary>
+        private const ulong HoldCall = 1;
+
         private IClientLink? _link;
         private string _key = "";
         private EntryHolder? _holds;
@@ -34,7 +37,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             _key = key;
             _link = workload.Stage.Connect(node, this);
             workload.Stage.Note(node, new ProgramTalked(this, hold));
-            _link.Ask(call: 1, hold);
+            _link.Ask(HoldCall, hold);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -57,7 +60,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
         public void OnWake()
         {
             if (_isOver) return;
-            _link?.End(1);
+            _link?.End(HoldCall);
             End();
         }
 
@@ -66,6 +69,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
             if (_isOver) return;
             _isOver = true;
             _link?.Close();
+            // A null message tells the checkers that the client has ended.
             workload.Stage.Note(node, new ProgramTalked(this, What: null));
             if (_holds is { } holder) workload.Stage.HoldersOf(_key).Remove(holder);
             workload.BeginAnother(random);

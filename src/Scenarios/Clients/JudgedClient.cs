@@ -36,7 +36,14 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Rando
     {
         if (_isOver) return;
         // At the end of the workload a waiting client stays alive, so that a missing answer is detected.
-        if (workload.HasMore ? _turns-- <= 0 : !IsWaiting)
+        var isFinished = !IsWaiting;
+        if (workload.HasMore)
+        {
+            isFinished = _turns <= 0;
+            _turns--;
+        }
+
+        if (isFinished)
         {
             Ended();
             return;
@@ -76,5 +83,6 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Rando
         return _last;
     }
 
+    /// <summary>Reports a request or an answer; null reports that the client has ended.</summary>
     private void Note(Message? what) => workload.Stage.Note(node, new ProgramTalked(this, what));
 }

@@ -29,7 +29,8 @@ internal sealed class KvClient(long process, RandomSource random, int keys)
             < 8 => KvFunction.Write,
             _ => KvFunction.Cas,
         };
-        return Open = new KvRequest(this, function, key, freshValue, _known[key]) { InvokedAt = now };
+        Open = new KvRequest(this, function, key, freshValue, _known[key]) { InvokedAt = now };
+        return Open;
     }
 
     public void Learn(KvRequest request)

@@ -11,6 +11,8 @@ internal sealed class KvHistory(IClientStage stage, string workload, bool keepsL
     private readonly List<long> _latencies = [];
     private readonly List<long> _outages = [];
     private bool _hasAnswered;
+
+    // When the first unanswered request of the current outage was made; -1 if there is no outage.
     private long _outSince = -1;
 
     public History History { get; } = new();

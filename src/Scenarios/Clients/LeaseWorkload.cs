@@ -21,9 +21,13 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
 
     private sealed class Candidate(LeaseWorkload workload, NodeId node, RandomSource random, LeaseTerms terms) : IClient
     {
+        private const ulong CandidacyCall = 1;
+
         private readonly IClientStage _stage = workload.Stage;
         private long _renewals = random.Between(1, 12);
         private IClientLink? _link;
+
+        // The fencing token, and the end of the lease. Each is zero while this candidate has none.
         private ulong _token;
         private long _leadsUntil;
         private bool _isOver;
@@ -31,7 +35,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         public void Begin()
         {
             _link = _stage.Connect(node, this);
-            _link.Ask(call: 1, terms.Candidacy(""));
+            _link.Ask(CandidacyCall, terms.Candidacy(""));
             After(terms.BetweenLooks.Ticks, Check);
         }
 
@@ -48,11 +52,12 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             if (_isOver) return;
             _isOver = true;
             StopLeading();
-            _link?.End(1);
+            _link?.End(CandidacyCall);
             _link?.Close();
             workload.BeginAnother(random);
         }
 
+        /// <summary>Periodically reads the leader's entries until this candidate is elected, and removes a leader whose lease has expired.</summary>
         private void Check()
         {
             if (_token > 0) return;
@@ -66,7 +71,9 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
 
         private void Renew()
         {
-            if (_renewals-- > 0)
+            var hasRenewalsLeft = _renewals > 0;
+            _renewals--;
+            if (hasRenewalsLeft)
             {
                 var until = _stage.Now + terms.Validity.Ticks;
                 Change(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < until ? until : 0));
@@ -78,6 +85,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             }
             else
             {
+                // The leader hangs until long after its lease has expired.
                 After(4 * terms.Validity.Ticks, Ended);
             }
         }

@@ -72,8 +72,8 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (_hangs || _open is not [var response, ..]) return;
             _open.RemoveAt(0);
             if (response.Node == "") _worksUntil = 0;
-            Ask(new FinishLeaveStep(
-                FirstCall, response.Number, RandomSource.Below(3) == 0 ? "it is busy" : "", response.Node));
+            var veto = RandomSource.Below(3) == 0 ? "it is busy" : "";
+            Ask(new FinishLeaveStep(FirstCall, response.Number, veto, response.Node));
         }
 
         protected override void Receive(ClientAnswer answer)

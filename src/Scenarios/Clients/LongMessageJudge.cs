@@ -12,6 +12,7 @@ internal sealed class LongMessageJudge(Action<string> blame)
 {
     public const int Parts = 3;
 
+    // By sender: the long message that it has begun, and the index of the part that must come next.
     private readonly SortedDictionary<ProgramCall, (int Message, int Next)> _begun = [];
 
     public static Payload PartOf(int message, int place) =>
@@ -33,6 +34,7 @@ internal sealed class LongMessageJudge(Action<string> blame)
         return new GroupSaid(whole);
     }
 
+    /// <summary>Returns whether this delivery completes a message. <c>IsPart</c> means that more parts follow, and <c>IsRest</c> that earlier parts came before.</summary>
     private bool IsWhole(MessageTold delivered)
     {
         var isKnown = _begun.Remove(delivered.From, out var begun);
@@ -41,7 +43,8 @@ internal sealed class LongMessageJudge(Action<string> blame)
         if (delivered.IsRest && !isKnown) return false;
         var message = BitConverter.ToInt32(delivered.Content.Bytes.Span);
         var place = delivered.Content.Bytes.Span[^1];
-        if ((isKnown ? begun : (message, 0)) != (message, place)) blame("a client hears a long message with a gap");
+        var expected = isKnown ? begun : (message, 0);
+        if (expected != (message, place)) blame("a client hears a long message with a gap");
         if (delivered.IsPart) _begun.Add(delivered.From, (message, place + 1));
         return !delivered.IsPart;
     }

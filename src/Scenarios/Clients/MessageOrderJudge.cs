@@ -36,6 +36,7 @@ internal sealed class MessageOrderJudge(Action<string> blame)
         last = delivered;
     }
 
+    /// <summary>Records the first value for a message, and returns whether a later value equals it.</summary>
     private static bool Agrees<T>(Dictionary<MessageId, T> known, MessageId message, T value) =>
         known.TryAdd(message, value) || EqualityComparer<T>.Default.Equals(known[message], value);
 }

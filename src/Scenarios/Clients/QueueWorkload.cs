@@ -25,8 +25,10 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
     private PutInQueue NextMessage(RandomSource random)
     {
         if (_last is not null && random.Below(5) == 0) return _last;
-        var text = $"{Id}/{++_put}";
-        return _last = new PutInQueue(DrawQueue(random), text, (int)random.Below(4), text, Timeout);
+        _put++;
+        var text = $"{Id}/{_put}";
+        _last = new PutInQueue(DrawQueue(random), text, (int)random.Below(4), text, Timeout);
+        return _last;
     }
 
     private sealed class Worker(QueueWorkload queues, NodeId node, RandomSource random)

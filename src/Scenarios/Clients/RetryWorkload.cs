@@ -24,6 +24,7 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     {
         // The read omits the last digit of the name, so one answer shows up to ten changes.
         var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{++_last:D9}");
+        // Each kind of change leaves a trace under its key: an increment, a conditional write, a queued message or an event.
         (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
         {
             0 => (name, session => new ChangeState(
@@ -132,7 +133,8 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
 
         public void OnWake()
         {
-            Link?.End(1);
+            // The client has timed out.
+            Link?.End(call: 1);
             End(answer: null);
         }
 

@@ -68,6 +68,7 @@ internal sealed class StateWorkload : IClientWorkload
         client.Open = null;
         if (type == EntryType.Ok) client.Learn(request);
         _seen.Ended(request, type, error);
+        // Info means that the outcome is unknown. The client then continues under a new process number.
         if (type == EntryType.Info) client.Process += _workload.Clients;
         Rest(client, atLeast: 0);
     }
@@ -124,7 +125,7 @@ internal sealed class StateWorkload : IClientWorkload
         public void OnWake()
         {
             if (_isOver) return;
-            _link?.End(1);
+            _link?.End(call: 1);
             End(EntryType.Info, "timeout");
         }
 

@@ -16,15 +16,22 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
 
     protected override void BeginOn(NodeId node, RandomSource random)
     {
-        var key = $"{TransientEntries.Prefix}{Id}/{++_made}";
+        _made++;
+        var key = $"{TransientEntries.Prefix}{Id}/{_made}";
         if (_held is { } held && random.Below(3) == 0)
+        {
             new Expiring(this, node, random, held).Begin(Read(held, isWatch: true));
-        else if (random.Below(4) > 0) new Expiring(this, node, random, key).Begin(Write(key, random));
-        else new AskingClient(
-            this,
-            node,
-            random,
-            _ => Read(key, isWatch: false)).Begin(new HoldEntry(_held = key, "", IsExclusive: false));
+        }
+        else if (random.Below(4) > 0)
+        {
+            new Expiring(this, node, random, key).Begin(Write(key, random));
+        }
+        else
+        {
+            var holder = new AskingClient(this, node, random, _ => Read(key, isWatch: false));
+            _held = key;
+            holder.Begin(new HoldEntry(key, "", IsExclusive: false));
+        }
     }
 
     private static ReadState Read(string key, bool isWatch) =>

@@ -43,6 +43,7 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
                     : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
                 bool? byDefault = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
                 var ballot = new Ballot(asked.Number, asked.Phase, vote, Message: "", state, byDefault);
+                // One time in ten the client does not vote, and one time in ten it keeps the request to vote again.
                 if (RandomSource.Below(10) > 0) Ask(new CastVote(FirstCall, ballot));
                 if (RandomSource.Below(10) > 0) _asked = null;
             }
@@ -67,6 +68,7 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             if (answer is VotersTold response)
             {
                 _voters = response.Voters;
+                // The first list of voters answers the join.
                 IsWaiting = IsWaiting && _isIn;
                 _isIn = true;
             }

@@ -57,7 +57,11 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
         _spare ??= new RandomSource(World.Choices, "workload", $"{Id}/spare");
         if (!_hasBegunAny && World.Transactions.InDoubt is not null) BeginAnother(_spare.Value);
         _hasBegunAny = false;
-        if (IsSettling && ++_settlingRounds > RandomRounds) RecoverAll(_spare.Value);
+        if (IsSettling)
+        {
+            _settlingRounds++;
+            if (_settlingRounds > RandomRounds) RecoverAll(_spare.Value);
+        }
         if (HasMore) Stage.Wake(Round, this);
     }
 
@@ -76,8 +80,10 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
 
     protected override void BeginOn(SimNode node, RandomSource random)
     {
+        // The first client starts the periodic rounds.
         if (_spare is null) OnWake();
         _hasBegunAny = true;
+        // One client in three does recovery instead of a transaction. Once no more transactions begin, all do.
         if (!base.HasMore || random.Below(3) == 0)
         {
             if (random.Below(3) == 0) Superior.Recover(node, () => BeginAnother(random));

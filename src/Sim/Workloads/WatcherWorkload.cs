@@ -50,6 +50,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
 
         private readonly Habit _habit = random.OneOf(Habit.Prompt, Habit.Slow, Habit.Rare, Habit.Never);
         private readonly SortedDictionary<string, EntryTold> _entries = new(StringComparer.Ordinal);
+        // The parts of the current answer that have arrived so far.
         private readonly List<StateTold> _parts = [];
         private long _turns = random.Between(100, 1000);
         private ulong _call;
@@ -70,8 +71,15 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
                 Habit.Rare when _turns % TurnsOfRest == 0 => int.MaxValue,
                 _ => 0,
             };
-            while (reads-- > 0 && _connection.Read() is { } response) Receive(response);
-            if (_turns-- > 0 && !_connection.HasEnded)
+            for (; reads > 0; reads--)
+            {
+                if (_connection.Read() is not { } response) break;
+                Receive(response);
+            }
+
+            var hasTurnsLeft = _turns > 0;
+            _turns--;
+            if (hasTurnsLeft && !_connection.HasEnded)
             {
                 workload.Work(this, random);
                 return;
@@ -103,6 +111,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             }
         }
 
+        /// <summary>Applies a complete answer to the client's copy of the state, and compares it with the other clients' copies.</summary>
         private void Learn()
         {
             if (_parts[0].IsWhole) _entries.Clear();

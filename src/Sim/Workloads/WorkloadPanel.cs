@@ -11,6 +11,7 @@ internal sealed class WorkloadPanel
     public WorkloadPanel(World world, Scenario scenario)
     {
         var keepsLatencies = scenario.Expect.Limits.Any(limit => limit.Metric == WorkloadsTestbed.ClientLatency.Name);
+        // A workload with a command runs a real program, and so has no simulated clients.
         _workloads =
         [
             .. from workload in scenario.Workloads
@@ -56,7 +57,11 @@ internal sealed class WorkloadPanel
         if (workload.Kind == WorkloadKind.StateWatcher) return new WatcherWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Locks) return new LockWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Transactions || workload.Kind == TransactionsTestbed.OfGroups)
-            return new TransactionWorkload(world, workload, ++_transactional == 1 ? "" : $"-{_transactional}");
+        {
+            _transactional++;
+            var nameSuffix = _transactional == 1 ? "" : $"-{_transactional}";
+            return new TransactionWorkload(world, workload, nameSuffix);
+        }
         if (workload.Kind == WorkloadKind.RepeatedOrders) return new CommandWorkload(world, workload);
         if (workload.Kind == WorkloadKind.StoreTransactions) return new AppendWorkload(world, workload);
         throw new NotSupportedException($"the simulator plays no clients of kind {workload.Kind.Name}");

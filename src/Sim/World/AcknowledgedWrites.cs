@@ -8,9 +8,14 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class AcknowledgedWrites(World world, int resource)
 {
+    // The timelines of previous primaries whose lost writes have already been reported.
     private readonly HashSet<SimTimeline> _blamed = [];
     private readonly SortedDictionary<long, SimWal> _moments = [];
+
+    // What had been acknowledged before each major upgrade. An upgrade gives the log a new system identifier.
     private readonly List<(SimWal Wal, long Protected)> _beforeUpgrades = [];
+
+    // The log of all acknowledged writes, and the position up to which no failover may lose them.
     private SimWal? _acknowledged;
     private long _protected;
     private (NodeId Node, SimWal Wal, bool IsForced)? _last;
@@ -55,20 +60,24 @@ internal sealed class AcknowledgedWrites(World world, int resource)
         _protected = _acknowledged.Value.End;
     }
 
+    /// <summary>Records that a primary has acknowledged the writes in this log.</summary>
     /// <param name="safe">How many of these writes no failover may lose.</param>
     public void Add(SimWal wal, long safe)
     {
         if (_last is not { } last) return;
         if (wal.Timeline == last.Wal.Timeline)
         {
-            if (!(wal.End <= _acknowledged?.End)) _acknowledged = wal;
+            var isAlreadyRecorded = wal.End <= _acknowledged?.End;
+            if (!isAlreadyRecorded) _acknowledged = wal;
             _protected = Math.Max(_protected, safe);
+            return;
         }
-        // A previous primary has acknowledged writes that its successor will never have.
-        else if (wal.SharedWith(last.Wal) is var kept && kept < wal.End && _blamed.Add(wal.Timeline))
-        {
-            Report(wal.End, safe, kept);
-        }
+
+        // A previous primary may have acknowledged writes that its successor will never have.
+        var kept = wal.SharedWith(last.Wal);
+        if (kept >= wal.End) return;
+        var isFirstReport = _blamed.Add(wal.Timeline);
+        if (isFirstReport) Report(wal.End, safe, kept);
     }
 
     /// <summary>
@@ -77,10 +86,12 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     public void OnPromoted(NodeId node, SimWal wal, bool isForced)
     {
-        if (MayGoBack && wal.Timeline.System != _acknowledged?.Timeline.System
-            && _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System)
-                is >= 0 and var at)
-            (_acknowledged, _protected) = _beforeUpgrades[at];
+        var isRollback = MayGoBack && wal.Timeline.System != _acknowledged?.Timeline.System;
+        if (isRollback)
+        {
+            var index = _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System);
+            if (index >= 0) (_acknowledged, _protected) = _beforeUpgrades[index];
+        }
         var kept = wal.SharedWith(_acknowledged);
         _last = (node, wal, isForced);
         Report(_acknowledged?.End ?? 0, _protected, kept);
@@ -94,8 +105,11 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     {
         Limit(left.Max(each => _acknowledged?.SharedWith(each) ?? 0));
         for (var i = 0; i < _beforeUpgrades.Count; i++)
-            if (_beforeUpgrades[i] is var (wal, safe) && left.Max(wal.SharedWith) is var end)
-                _beforeUpgrades[i] = (wal.UpTo(end), Math.Min(safe, end));
+        {
+            var (wal, safe) = _beforeUpgrades[i];
+            var end = left.Max(wal.SharedWith);
+            _beforeUpgrades[i] = (wal.UpTo(end), Math.Min(safe, end));
+        }
     }
 
     private void Limit(long end)

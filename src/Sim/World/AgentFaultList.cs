@@ -7,6 +7,8 @@ namespace Ocf.Sim;
 internal sealed class AgentFaultList
 {
     private readonly List<AgentFault> _faults = [];
+
+    // The faults whose agents are running and never end. Such a fault applies to every later call for its resource.
     private readonly List<AgentFault> _stuck = [];
     private readonly HashSet<object?> _triggeredCauses = new(ReferenceEqualityComparer.Instance);
 

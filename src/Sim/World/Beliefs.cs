@@ -11,6 +11,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class Beliefs(World world)
 {
+    // These arrays are indexed by the node that holds the belief.
     private readonly View?[] _views = new View?[world.Configuration.Nodes.Count];
     private readonly bool[] _quorate = new bool[world.Configuration.Nodes.Count];
     private readonly ViewId[] _attachedIn = new ViewId[world.Configuration.Nodes.Count];
@@ -129,12 +130,15 @@ internal sealed class Beliefs(World world)
         var all = _pending.Aggregate((one, other) => one | other);
         foreach (var target in _allPending - all) _decided[target.Index].Until = now;
         foreach (var target in all - _allPending)
-            if (_decided[target.Index] is var last
-                && (last.Until == 0 || now - last.Until > world.Configuration.Timing.Token.Ticks))
-                _decided[target.Index].Since = now;
+        {
+            var lastPendingAt = _decided[target.Index].Until;
+            var isNewDecision = lastPendingAt == 0 || now - lastPendingAt > world.Configuration.Timing.Token.Ticks;
+            if (isNewDecision) _decided[target.Index].Since = now;
+        }
         _allPending = all;
     }
 
+    /// <summary>Handles a remote node's quorum, which means that the node is attached to a member.</summary>
     private void OnAttachmentChanged(NodeId node, QuorumDecided decided)
     {
         if (!decided.Quorate && !_quorate[node.Index]) return;

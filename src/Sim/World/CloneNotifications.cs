@@ -23,8 +23,9 @@ internal sealed class CloneNotifications(World world, int resource)
     {
         _last[(node, id)] = update;
         // A node that ends an instance by itself notifies only that one.
-        if (update is { IsBefore: true, Transition: null } && update.Subjects == NodeSet.Of(node)
-            && update.Action is AgentAction.Stop or AgentAction.Demote) return;
+        var isLocalStop = update is { IsBefore: true, Transition: null } && update.Subjects == NodeSet.Of(node)
+            && update.Action is AgentAction.Stop or AgentAction.Demote;
+        if (isLocalStop) return;
         var instance = _instances[node.Index];
         instance.Incarnation = world.Nodes[node.Index].IncarnationCount;
         instance.Before = update.IsBefore ? update : null;
@@ -37,15 +38,17 @@ internal sealed class CloneNotifications(World world, int resource)
         {
             // A failed instance is notified only of its own demotion or stop.
             var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
-            if (!isFailed || update.Action is not (AgentAction.Stop or AgentAction.Demote)
-                || !update.Subjects.Contains(node)) Missed++;
+            var isOwnStop = update.Action is AgentAction.Stop or AgentAction.Demote && update.Subjects.Contains(node);
+            if (!isFailed || !isOwnStop) Missed++;
         }
     }
 
+    /// <summary>Whether the instance's last notification announced this call on its own node.</summary>
     public bool Expects(NodeId node, AgentCall call) =>
         _last.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } update && update.Action == call.Action
         && update.Subjects.Contains(node);
 
+    /// <summary>Checks that every peer has received a pre-notification of the action.</summary>
     public void Begins(NodeId node, AgentAction action)
     {
         if (action == AgentAction.Start) _instances[node.Index] = new Instance();
@@ -62,6 +65,7 @@ internal sealed class CloneNotifications(World world, int resource)
         }
     }
 
+    /// <summary>Records that every peer now awaits a post-notification of the node's action.</summary>
     public void Ends(NodeId node)
     {
         var begunIn = _instances[node.Index].ChangesIn;

@@ -20,6 +20,7 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
     private readonly WitnessClient _client = new(new ComponentContext(self, cluster));
     private readonly Effects _effects = new();
     private ViewId _view;
+    // The identity of the witness whose vote the copy claims; zero until it is known.
     private ulong _enrolled;
     private bool _isOff;
 
@@ -104,6 +105,7 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
         return view;
     }
 
+    /// <summary>Passes an event to the witness client, and carries out its timers and its calls to witnesses.</summary>
     private void Step(Event @event)
     {
         if (_isOff) return;

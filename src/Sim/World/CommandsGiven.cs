@@ -14,6 +14,7 @@ internal sealed class CommandsGiven(World world)
     /// <summary>The groups that an operator has ever unmanaged.</summary>
     public HashSet<int> Unmanaged { get; } = [];
 
+    /// <summary>The history, after the settling periods have been advanced to the current time.</summary>
     private CommandHistory History
     {
         get
@@ -55,15 +56,17 @@ internal sealed class CommandsGiven(World world)
         world.Truth.DryRuns.OnDisturbed();
         History.OnFileChanged(All);
         foreach (var (one, other) in now.Groups.Zip(next.Groups))
-            if (next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
-                || one.Stickiness != other.Stickiness || !one.Scores.SequenceEqual(other.Scores)
-                || one.StartedMembers != other.StartedMembers || one.QuorumScope != other.QuorumScope
-                || one.StaysUnpromoted != other.StaysUnpromoted || one.CriticalMembers != other.CriticalMembers
+        {
+            var mayMove = next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
+                || DifferInPlacement(one, other) || DifferInRoles(one, other);
+            var isEdited = mayMove
                 || !one.Members.Zip(other.Members, RunningCopies.AreEqual).All(isEqual => isEqual)
-                || !ConstraintsOn(one, now).SequenceEqual(ConstraintsOn(other, next)))
-                History.OnEdited(one.Index, All);
+                || !ConstraintsOn(one, now).SequenceEqual(ConstraintsOn(other, next));
+            if (isEdited) History.OnEdited(one.Index, All);
+        }
     }
 
+    /// <summary>Records an operator's command about a node, a group or a resource.</summary>
     /// <param name="subject">The index of a group or a resource, depending on the action.</param>
     /// <param name="until">The date at which a move or a ban ends; zero for none.</param>
     public void Add(OperatorAction action, NodeId node, int subject, long until = 0)
@@ -77,6 +80,13 @@ internal sealed class CommandsGiven(World world)
             History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
         else History.OnGroupCommand(action, subject, node, All, until);
     }
+
+    private static bool DifferInPlacement(ResourceGroup first, ResourceGroup second) =>
+        first.Stickiness != second.Stickiness || !first.Scores.SequenceEqual(second.Scores)
+        || first.StartedMembers != second.StartedMembers || first.QuorumScope != second.QuorumScope;
+
+    private static bool DifferInRoles(ResourceGroup first, ResourceGroup second) =>
+        first.StaysUnpromoted != second.StaysUnpromoted || first.CriticalMembers != second.CriticalMembers;
 
     private static IEnumerable<string> ConstraintsOn(ResourceGroup group, ClusterConfiguration file) =>
     [

@@ -26,7 +26,9 @@ internal sealed class ConfirmedDecisions(World world)
         _undoing.RemoveAll(each => each.Outcome is OperatorOutcome.Done or OperatorOutcome.Refused);
         _inForce.RemoveAll(each => Undoes(command, each.Command));
         _unopposed.RemoveAll(each => Undoes(command, each.Command));
-        if (command.Until != 0 || OperatorActionKind.Of(command.Action).Undoes != command.Action) _undoing.Add(given);
+        // A command with a lifetime can undo a decision too, because it replaces a lasting one and then expires.
+        var mayUndo = command.Until != 0 || OperatorActionKind.Of(command.Action).Undoes != command.Action;
+        if (mayUndo) _undoing.Add(given);
         else if (!_undoing.Exists(each => Undoes(each.Command, command))) _unopposed.Add(given);
     }
 

@@ -43,9 +43,15 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
     public bool IsUnrated => Find(StatusOf(node.Id)) is null
         && !world.Configuration.AllNodes.Where(other => Find(StatusOf(other)) is not (null or Disconnected)).IsEmpty;
 
-    private NodeSet Members => world.Truth.Beliefs.ViewOf(node.Id) is { } view ? view.Nodes | view.Remotes
-        : world.Truth.Beliefs.IsQuorate(node.Id) ? world.Configuration.AllNodes
-        : NodeSet.Of(node.Id);
+    /// <summary>The nodes that this node believes present. A quorate node without a view is a remote node, and assumes all.</summary>
+    private NodeSet Members
+    {
+        get
+        {
+            if (world.Truth.Beliefs.ViewOf(node.Id) is { } view) return view.Nodes | view.Remotes;
+            return world.Truth.Beliefs.IsQuorate(node.Id) ? world.Configuration.AllNodes : NodeSet.Of(node.Id);
+        }
+    }
 
     private NodeSet Primaries => world.Truth.Promotion(resource).ActiveOn;
 
@@ -68,6 +74,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
     private IEnumerable<AttributeValue> After(AgentCall call)
     {
         var isActive = world.Truth.IsActive(resource, node.Id);
+        // A monitor with an interval of zero is a probe.
         var setsScore = call.Action.ChangesInstance()
             || (isActive && call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
         if (Primaries.Contains(node.Id))
@@ -140,8 +147,11 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
         });
     }
 
-    private bool HasGoodStatus(NodeId of) => Find(StatusOf(of)) is var status
-        && (status is null or Latest or Synchronous || (status == Asynchronous && !data.IsSynchronous));
+    private bool HasGoodStatus(NodeId of)
+    {
+        var status = Find(StatusOf(of));
+        return status is null or Latest or Synchronous || (status == Asynchronous && !data.IsSynchronous);
+    }
 
     private string? Find(AttributeName name) => node.Stack?.Of<IAttributes>().Find(name);
 

@@ -12,7 +12,7 @@ internal sealed class DecodedRecords(IWireFormat format)
     /// <summary>The maximum number of bytes that stay cached from one start to the next.</summary>
     private const int MaxBytes = 16 << 20;
 
-    // Never enumerated.
+    // This table is never enumerated, so its order cannot affect a run.
     private readonly Dictionary<byte[], Record?> _decoded = new(new ByContent());
     private long _bytes;
 
@@ -24,8 +24,9 @@ internal sealed class DecodedRecords(IWireFormat format)
             var bytes = reading.Records[i];
             ref var record = ref CollectionsMarshal.GetValueRefOrAddDefault(_decoded, bytes, out var isKnown);
             if (!isKnown) _bytes += bytes.Length;
-            records[i] = record ??= format.DecodeRecord(bytes)
+            record ??= format.DecodeRecord(bytes)
                 ?? throw new InvariantViolation($"a record of {bytes.Length} bytes cannot be read back");
+            records[i] = record;
         }
 
         if (_bytes <= MaxBytes) return records;

@@ -21,8 +21,11 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     private static readonly long Lasting = TimeSpan.FromSeconds(45).Ticks;
 
+    // The comparison in progress; null if there is none.
     private Comparison? _open;
     private NodeSet _askingClients;
+
+    // The last two instants with a disturbance, and the number of disturbances at the last one.
     private long _disturbedAt;
     private long _disturbedBefore;
     private int _disturbancesNow;
@@ -43,9 +46,10 @@ internal sealed class DryRunChecker(World world) : IChecker
     public bool IsCalm()
     {
         var since = _disturbedAt == Now && _disturbancesNow == 1 ? _disturbedBefore : _disturbedAt;
-        if (Now - since < Calm || Coordinator is not { } head
-            || ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Overview.Now: { } now }
-            || !(now.Leaving | _askingClients).IsEmpty || HasTimers(now)) return false;
+        if (Now - since < Calm || Coordinator is not { } head) return false;
+        if (ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Overview.Now: { } now }) return false;
+        var isAnyNodeLeaving = !(now.Leaving | _askingClients).IsEmpty;
+        if (isAnyNodeLeaving || HasTimers(now)) return false;
         // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
         return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i] is { IsHealthy: true, IsBusy: false })
             && world.Nodes.All(node => node.IsRunning
@@ -76,8 +80,9 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnAnswered(GivenCommand given)
     {
         if (_open is not { } open || !ReferenceEquals(open.Given, given)) return;
+        var wasRefused = given.Outcome == OperatorOutcome.Refused;
         if (given.Outcome == OperatorOutcome.Unknown) _open = null;
-        else if (given.Outcome == OperatorOutcome.Refused != open.Foreseen.IsRefused)
+        else if (wasRefused != open.Foreseen.IsRefused)
             Conclude(open, open.Foreseen.IsRefused ? "it is accepted" : "it is refused");
         else if (open.Foreseen.Ending.IsEmpty) Conclude(open, open.Foreseen.Difference());
     }
@@ -156,9 +161,14 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     private bool IsKnown(SimNode node, Situation now) => world.Configuration.Resources.All(each =>
         !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).Unnoticed.IsEmpty
-        && !IsHealing(each.Index) && world.Truth.IsActive(each.Index, node.Id)
-        == (now.Configuration.FindResource(Aliases.In(now.Configuration, each.Id)) is >= 0 and var index
-            && now.Table[node.Id, index].State.IsRunning()));
+        && !IsHealing(each.Index)
+        && world.Truth.IsActive(each.Index, node.Id) == IsBelievedRunning(now, each.Id, node.Id));
+
+    private static bool IsBelievedRunning(Situation situation, string resourceId, NodeId node)
+    {
+        var index = situation.Configuration.FindResource(Aliases.In(situation.Configuration, resourceId));
+        return index >= 0 && situation.Table[node, index].State.IsRunning();
+    }
 
     private bool IsBroken(SimNode node, int resource) => node.Agents.Faults.IsBroken(resource)
         || world.Truth.Replication(resource)?.Servers[node.Id.Index] is { IsBroken: true } or { HasChangedData: true };
@@ -190,6 +200,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (_open is { Given.IsOver: true } open && Now - open.ChangedAt >= Lasting) Conclude(open, open.Difference);
     }
 
+    /// <summary>Ends the comparison. A difference is a violation, unless the command has expired or the inputs have changed.</summary>
     private void Conclude(Comparison open, string? difference)
     {
         _open = null;

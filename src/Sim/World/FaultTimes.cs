@@ -10,6 +10,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class FaultTimes(int nodes)
 {
+    // By node: the last fault that affected it before the last instant with a fault.
     private readonly long[] _before = new long[nodes];
 
     // For the last instant with a fault: the nodes that were hit, and whether the network was.
@@ -25,6 +26,7 @@ internal sealed class FaultTimes(int nodes)
 
     public long LastOfAnyMachine { get; private set; }
 
+    /// <summary>Returns when the node was last affected. A fault that hit no particular node affects all nodes.</summary>
     public long LastOf(NodeId node) =>
         _isShared || _hit.IsEmpty || _hit.Contains(node) ? _lastNew : _before[node.Index];
 

@@ -10,6 +10,8 @@ namespace Ocf.Sim;
 internal sealed class ForeseenState
 {
     private readonly World _world;
+
+    // By resource: the nodes on which it will be active, will be promoted, and will keep running without a stop.
     private readonly NodeSet[] _active;
     private readonly NodeSet[] _promoted;
     private readonly NodeSet[] _untouched;
@@ -62,9 +64,10 @@ internal sealed class ForeseenState
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
         {
-            if (_world.Truth.Resource(index).PresentOn is var active && active != _active[index])
-                return $"{id} runs on {Names(active)}, not on {Names(_active[index])}";
-            if (_world.Truth.Promotion(index).PresentOn is var promoted && promoted != _promoted[index])
+            var active = _world.Truth.Resource(index).PresentOn;
+            if (active != _active[index]) return $"{id} runs on {Names(active)}, not on {Names(_active[index])}";
+            var promoted = _world.Truth.Promotion(index).PresentOn;
+            if (promoted != _promoted[index])
                 return $"{id} is promoted on {Names(promoted)}, not on {Names(_promoted[index])}";
         }
 
@@ -73,13 +76,15 @@ internal sealed class ForeseenState
 
     private void ApplyStep(PreviewStep step, NodeId node)
     {
+        // A step without a resource ends the node's daemon.
         if (step.Resource == "")
         {
             Ending += node;
             if (step.Action == PreviewStep.RestartNode) Restarting += node;
             else _up -= node;
-            for (var i = 0; i < _active.Length && step.Action is PreviewStep.Fence or PreviewStep.ResetNode; i++)
-                Stop(i, node);
+            if (step.Action is PreviewStep.Fence or PreviewStep.ResetNode)
+                for (var i = 0; i < _active.Length; i++)
+                    Stop(i, node);
             return;
         }
 

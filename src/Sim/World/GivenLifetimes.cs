@@ -19,7 +19,7 @@ internal sealed class GivenLifetimes(World world)
         var isByDate = !(world.Truth.Beliefs.ViewOf(given.Listener.Id)?.Level >= FeatureLevel.Countdowns);
         _attempts.Add(new Attempt(given, Now, [.. world.Nodes.Select(node => node.Clock.Read(Now))], isByDate));
 
-        // Real nodes always compare their clocks. Other runs are spared the messages.
+        // Real nodes always compare their clocks. Simulated ones start only now, which saves the messages in runs without lifetimes.
         given.Listener.Schedule(delay: 0, NodeInput.Command, number: 0, new ClockComparisonWanted());
     }
 
@@ -27,11 +27,13 @@ internal sealed class GivenLifetimes(World world)
         .Any(each => HasRunOut(each) || (each.IsByDate && world.Nodes.Any(node => node.Date >= until)));
 
     /// <summary>Whether the lifetime has certainly ended, so that no coordinator can expire it later.</summary>
-    public bool IsOver(int group, long until) =>
-        MayBeOver(group, until) && Of(group, until).All(each => each.Given.IsOver)
-        && world.Nodes.Select(node => node.Stack?.Of<IManager>()).OfType<IManager>().ToList() is var managers
-        && managers.Exists(each => each.IsCoordinator)
-        && !managers.SelectMany(each => each.Decisions.Lifetimes).Any(each => each.Until == until);
+    public bool IsOver(int group, long until)
+    {
+        if (!MayBeOver(group, until) || !Of(group, until).All(each => each.Given.IsOver)) return false;
+        var managers = world.Nodes.Select(node => node.Stack?.Of<IManager>()).OfType<IManager>().ToList();
+        return managers.Exists(each => each.IsCoordinator)
+            && !managers.SelectMany(each => each.Decisions.Lifetimes).Any(each => each.Until == until);
+    }
 
     private IEnumerable<Attempt> Of(int group, long until) =>
         _attempts.Where(each => (each.Given.Command.Resource, each.Given.Command.Until) == (group, until));
@@ -48,5 +50,6 @@ internal sealed class GivenLifetimes(World world)
         return passed + gained >= attempt.Given.Command.Lifetime * TimeSpan.TicksPerSecond;
     }
 
+    /// <summary>One sending of a command with a lifetime, and what each node's clock showed at that time.</summary>
     private sealed record Attempt(GivenCommand Given, long At, long[] Clocks, bool IsByDate);
 }

@@ -43,8 +43,12 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onUpdate)
     public bool TryPublish(CopyReport report) =>
         TryWrite(DatabaseKeys.Report(resource, node.Id), report.ToText(), conditions: []);
 
-    public bool TryCommit(DatabaseRecord record, ulong revision) => DatabaseKeys.Record(resource) is var key
-        && TryWrite(key, record.ToText(), [new StateCondition(key, revision)]);
+    /// <summary>Starts a write of the record, on condition that the record still has this revision.</summary>
+    public bool TryCommit(DatabaseRecord record, ulong revision)
+    {
+        var key = DatabaseKeys.Record(resource);
+        return TryWrite(key, record.ToText(), [new StateCondition(key, revision)]);
+    }
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
@@ -74,9 +78,10 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onUpdate)
     /// </summary>
     private bool TryWrite(string key, string text, StateCondition[] conditions)
     {
-        if (HasEnded || !_writing.Add(key)) return false;
-        new SimCall(
-            node, OnAnswered).Ask(new ChangeState(conditions, [new StateWrite(key, text)], Once: "", WriteTimeout));
+        if (HasEnded || _writing.Contains(key)) return false;
+        _writing.Add(key);
+        var call = new SimCall(node, OnAnswered);
+        call.Ask(new ChangeState(conditions, [new StateWrite(key, text)], Once: "", WriteTimeout));
         return true;
 
         void OnAnswered(ClientAnswer? answer)

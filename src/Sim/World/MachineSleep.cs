@@ -58,8 +58,12 @@ internal sealed class MachineSleep(World world, SimNode node)
         return Lasts;
     }
 
-    private bool IsOfThisMachine(Occurrence occurrence) =>
-        occurrence.Part == node.Disk || occurrence.Part == node.Agents || occurrence.Part == node.Watchdog
-        || (occurrence.Part as SimKeeper)?.Node == node
-        || (occurrence.Part == node && occurrence.Code != NodeInput.Message);
+    /// <summary>Whether the event waits for the machine to wake. A packet does not: it arrives and is lost.</summary>
+    private bool IsOfThisMachine(Occurrence occurrence)
+    {
+        var part = occurrence.Part;
+        if (part == node.Disk || part == node.Agents || part == node.Watchdog) return true;
+        if ((part as SimKeeper)?.Node == node) return true;
+        return part == node && occurrence.Code != NodeInput.Message;
+    }
 }

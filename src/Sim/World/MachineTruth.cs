@@ -6,6 +6,7 @@ namespace Ocf.Sim;
 /// <summary>The ground truth about one machine's faults, and since when it has had them.</summary>
 internal sealed class MachineTruth
 {
+    // The peers that the link faults make indistinguishable from this machine now, and until when others were so.
     private readonly Dictionary<NodeId, long> _alikeUntil = [];
     private NodeSet _alike;
 
@@ -25,7 +26,7 @@ internal sealed class MachineTruth
     /// <summary>When <c>IsSound</c> last changed.</summary>
     public long SoundChangedAt { get; set; }
 
-    /// <summary>Until when the current daemon or the clock was frozen or slow; null if neither ever was.</summary>
+    /// <summary>Until when the current daemon or the clock was frozen or slow: <c>long.MaxValue</c> while it still is, and null if neither ever was.</summary>
     public long? HamperedUntil { get; private set; }
 
     /// <summary>When it last had worse links than others; -1 for never.</summary>
@@ -53,8 +54,11 @@ internal sealed class MachineTruth
     public int StopFailedIn { get; set; }
 
     /// <inheritdoc cref="IExactTruth.LookedAlikeAt"/>
-    public long? LookedAlikeAt(NodeId peer, long now) =>
-        _alike.Contains(peer) ? now : _alikeUntil.TryGetValue(peer, out var until) ? until : null;
+    public long? LookedAlikeAt(NodeId peer, long now)
+    {
+        if (_alike.Contains(peer)) return now;
+        return _alikeUntil.TryGetValue(peer, out var until) ? until : null;
+    }
 
     public void RefreshTroubles(World world, NodeId node)
     {
@@ -75,7 +79,8 @@ internal sealed class MachineTruth
         foreach (var peer in _alike) _alikeUntil[peer] = now;
         _alike = isGood ? world.Network.EndsThatLookAlike(node) : NodeSet.Empty;
         var isUntroubled = world.IsUntroubled(node);
-        if (isUntroubled == TroubledSince < 0) return;
+        var wasUntroubled = TroubledSince < 0;
+        if (isUntroubled == wasUntroubled) return;
         TroubledSince = isUntroubled ? -1 : now;
         ChangedAt = now;
     }

@@ -15,6 +15,8 @@ internal sealed class NodeInbox(World world, SimNode node)
     private const int SocketBuffer = 4096;
 
     private readonly Queue<Occurrence> _waiting = new();
+
+    // The input whose processing time is running. NodeInput.Worked signals the end of that time.
     private Occurrence? _working;
 
     // The processing time of the current input ran out while the daemon was frozen.

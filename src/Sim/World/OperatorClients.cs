@@ -116,6 +116,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         else if (given.WasHampered
             || world.Simulation.Now - world.Truth.Machines[listener.Id.Index].SoundChangedAt < Grace)
         {
+            // The node has only just recovered, so it gets one more grace period.
             given.WasHampered = false;
             Watch(given, Grace);
         }
@@ -133,9 +134,9 @@ internal sealed class OperatorClients(World world) : IWorldPart
     {
         var (command, outcome, why, wasSoAlready) = answer;
         var text = CommandStory.TextOf(command, world.Configuration);
-        var response = !given.IsRetry ? CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command))
-            : outcome == OperatorOutcome.Done ? new Told("command", $"'{text}' is done after a retry")
-            : null;
+        Told? response = null;
+        if (!given.IsRetry) response = CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command));
+        else if (outcome == OperatorOutcome.Done) response = new Told("command", $"'{text}' is done after a retry");
         if (response is not null) world.Report(node: null, response);
     }
 
@@ -199,5 +200,6 @@ internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, i
     /// <summary>Whether the operator's next action waits for this answer.</summary>
     public bool IsAwaited { get; set; }
 
+    /// <summary>Whether the node was unhealthy, or its clock behind, at the last check of the deadline.</summary>
     public bool WasHampered { get; set; }
 }

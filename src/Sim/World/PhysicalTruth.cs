@@ -12,6 +12,8 @@ namespace Ocf.Sim;
 internal sealed class PhysicalTruth
 {
     private readonly World _world;
+
+    // These arrays are indexed by resource.
     private readonly ResourceTruth[] _resources;
     private readonly ResourceTruth[] _promotions;
     private readonly CloneNotifications?[] _notifications;
@@ -75,6 +77,7 @@ internal sealed class PhysicalTruth
 
     public long LastFaultAt => Faults.Last;
 
+    /// <summary>Whether committed state may be gone, because the disks that had it were replaced or given up.</summary>
     public bool MayHaveLostState
     {
         get
@@ -132,14 +135,21 @@ internal sealed class PhysicalTruth
     /// </summary>
     public void ParameterChanged(int resource) => _outdated[resource] = _resources[resource].ActiveOn;
 
-    public void Reloaded(int resource, NodeId node) => _outdated[Touch(resource)] -= node;
+    public void Reloaded(int resource, NodeId node)
+    {
+        Touch(resource);
+        _outdated[resource] -= node;
+    }
 
     public int MissedNotifications(int resource) => _notifications[resource]?.Missed ?? 0;
 
     public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
 
-    public TimeSpan? TroubledSince(NodeId node) =>
-        Machines[node.Index].TroubledSince is >= 0 and var since ? new TimeSpan(since) : null;
+    public TimeSpan? TroubledSince(NodeId node)
+    {
+        var since = Machines[node.Index].TroubledSince;
+        return since >= 0 ? new TimeSpan(since) : null;
+    }
 
     public bool MayRevokeLate(NodeId node) =>
         HolderExemptions.IsFrozenNode(_world.Configuration, _world.Simulation.Now - Machines[node.Index].HamperedUntil);
@@ -243,7 +253,8 @@ internal sealed class PhysicalTruth
 
         if (call.Action == AgentAction.Promote) Demotions.OnPromotionBegins(NewlyBegun[^1]);
         if (stops) _resources[call.Resource].StopBegins(node);
-        else (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
+        else if (call.Action == AgentAction.Start) _resources[call.Resource].StartBegins(node);
+        else _promotions[call.Resource].StartBegins(node);
     }
 
     public void ActionSucceeded(AgentCall call, NodeId node)
@@ -251,7 +262,9 @@ internal sealed class PhysicalTruth
         if (IsWork(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
         if (call.Action.ChangesInstance()) _notifications[call.Resource]?.Ends(node);
-        if (call.Action == AgentAction.Monitor && _resources[call.Resource].CancelEnd(node)) Touch(call.Resource);
+        if (call.Action != AgentAction.Monitor) return;
+        var isEndCancelled = _resources[call.Resource].CancelEnd(node);
+        if (isEndCancelled) Touch(call.Resource);
     }
 
     public void Started(int resource, NodeId node)
@@ -263,9 +276,10 @@ internal sealed class PhysicalTruth
         _databases[resource]?.Refresh();
         Keeper(resource, node)?.Begin();
         if (owner is not null)
-            _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace
-                : _resources[resource].TakeoverNow ? ManagerProbes.TakenOver
-                : ManagerProbes.MovedInOrder);
+        {
+            var moveProbe = _resources[resource].TakeoverNow ? ManagerProbes.TakenOver : ManagerProbes.MovedInOrder;
+            _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace : moveProbe);
+        }
         _world.Report(node, new ResourceChanged(resource, ResourceChange.Start));
     }
 
@@ -334,6 +348,7 @@ internal sealed class PhysicalTruth
     /// <summary>Records that the agent found the resource not promoted on the node.</summary>
     public void SeenUnpromoted(int resource, NodeId node) => _promotions[resource].Released(node);
 
+    /// <summary>Records that an agent has reported the true state of the instance to its node.</summary>
     public void Noticed(int resource, NodeId node, bool isProbe)
     {
         if (isProbe) _promotions[resource].Probed |= _promotions[resource].Unordered & NodeSet.Of(node);
@@ -372,7 +387,8 @@ internal sealed class PhysicalTruth
         {
             var isCut = PowerSupplies.IsPathCut(
                 _world.Configuration, node, resource, each => _world.Power[each.Index].HasCut(node));
-            var index = Touch(resource.Index);
+            var index = resource.Index;
+            Touch(index);
             foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
                 if (!isCut) truth.GotStorage(node, _world.Simulation.Now);
                 else truth.LostStorage(node, _world.Simulation.Now);
@@ -394,6 +410,7 @@ internal sealed class PhysicalTruth
         }
     }
 
+    /// <summary>Records a failure of the resource on the node.</summary>
     /// <param name="bans">Whether the resource is barred from starting there again, whatever the exit code.</param>
     /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
     public void Failed(int resource, NodeId node, bool bans, int exitCode = 0)
@@ -438,11 +455,10 @@ internal sealed class PhysicalTruth
     /// <summary>Whether a plan may wait for this call. That is true of every action but a recurring monitor.</summary>
     private static bool IsWork(AgentCall call) => call.Action != AgentAction.Monitor || call.Interval == TimeSpan.Zero;
 
-    private int Touch(int resource)
+    private void Touch(int resource)
     {
         Changed |= Aspect.Resources;
         Touched.Add(resource);
-        return resource;
     }
 
     private void RefreshTroubles()

@@ -34,6 +34,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
     public ulong ReaderFor(PowerSession session, DeviceFaultKind? how) => SlotFor(session, how).Reader;
 
+    /// <summary>Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader. In the reply, <c>Life</c> is the incarnation that the pill names, or zero.</summary>
     public void Ask(PowerSession session, DeviceFault? fault)
     {
         var call = session.Call;
@@ -68,8 +69,9 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.Reader };
         }
 
+        var writesPill = call.Action == PowerAction.Condemn && how is not (DeviceFaultKind.Lie or DeviceFaultKind.Hang);
         if (how == DeviceFaultKind.Error) reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
-        else if (how != DeviceFaultKind.Lie && call.Action == PowerAction.Condemn && how != DeviceFaultKind.Hang)
+        else if (writesPill)
             world.Simulation.Schedule(
                 takes, new Occurrence(this, Code: 0, Number: call.Target.Index, Content: (call, slot)));
         if (how == DeviceFaultKind.Hang || takes > call.Timeout.Ticks)
@@ -81,6 +83,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome));
     }
 
+    /// <summary>Completes the write of a pill.</summary>
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
@@ -100,13 +103,18 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     private Slot SlotFor(PowerSession session, DeviceFaultKind? how)
     {
         (NodeId?, NodeId) key = (how == DeviceFaultKind.Unshared ? session.Requester.Id : null, session.Call.Target);
-        return _slots.TryGetValue(key, out var slot) ? slot : _slots[key] = new Slot();
+        if (_slots.TryGetValue(key, out var slot)) return slot;
+        slot = new Slot();
+        _slots[key] = slot;
+        return slot;
     }
 
     private sealed class Slot
     {
+        /// <summary>The incarnation that has registered as the reader of this slot; zero for none.</summary>
         public ulong Reader { get; set; }
 
+        /// <summary>The highest incarnation that has been told to reset itself; zero for none.</summary>
         public ulong Pill { get; set; }
     }
 }

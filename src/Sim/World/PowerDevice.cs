@@ -25,6 +25,8 @@ internal sealed class PowerDevice : IWorldPart
     private readonly List<PowerSession> _queue = [];
     private readonly List<DeviceFault> _faults = [];
     private readonly PoisonPillDisk _pills;
+
+    // The nodes whose power or storage this device has cut, and the nodes for which it has reported a cut.
     private NodeSet _cutByIt;
     private NodeSet _reportedCut;
 
@@ -38,7 +40,10 @@ internal sealed class PowerDevice : IWorldPart
         _random = new RandomSource(world.Choices, "power", world.Configuration.Fencing[index].Id);
         _pills = new PoisonPillDisk(world, index, _random);
         if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
-            _cutByIt = _unreserved = device.Targets;
+        {
+            _unreserved = device.Targets;
+            _cutByIt = device.Targets;
+        }
     }
 
     /// <summary>
@@ -96,6 +101,7 @@ internal sealed class PowerDevice : IWorldPart
             return;
         }
 
+        // These two actions write and read a poison pill.
         if (call.Action is PowerAction.Condemn or PowerAction.ReadSentence)
         {
             _pills.Ask(session, FaultFor(session.Requester.Id));
@@ -148,7 +154,9 @@ internal sealed class PowerDevice : IWorldPart
 
     private void Use(DeviceFault fault)
     {
-        if (fault.Remaining is { } left && (fault.Remaining = left - 1) == 0) _faults.Remove(fault);
+        if (fault.Remaining is not { } remaining) return;
+        fault.Remaining = remaining - 1;
+        if (fault.Remaining == 0) _faults.Remove(fault);
     }
 
     /// <summary>
@@ -170,14 +178,17 @@ internal sealed class PowerDevice : IWorldPart
         var isSilent = fault == DeviceFaultKind.Hang
             || (fault == DeviceFaultKind.BoardDead && !_world.Nodes[target.Index].HasPower && !HasCut(target));
         var seen = _world.Nodes[(fault == DeviceFaultKind.WrongOutlet ? Neighbour(target) : target).Index];
-        var reply = isSilent ? new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time")
-            : fault == DeviceFaultKind.Error ? new PowerReply(id, PowerOutcome.Failed, "the device reports an error")
-            : session.Step.Refusal is { } refusal ? new PowerReply(id, PowerOutcome.Failed, refusal)
-            : new PowerReply(
-                id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, Reason: "");
+        var state = fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off;
+        PowerReply reply;
+        if (isSilent) reply = new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time");
+        else if (fault == DeviceFaultKind.Error)
+            reply = new PowerReply(id, PowerOutcome.Failed, "the device reports an error");
+        else if (session.Step.Refusal is { } refusal) reply = new PowerReply(id, PowerOutcome.Failed, refusal);
+        else reply = new PowerReply(id, state, Reason: "");
         // MODEL: on every second node, a failing agent exits with 2, which also means "off".
-        if (fault == DeviceFaultKind.Error && !LeavesPower && session.Requester.Id.Index % 2 == 0
-            && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false } && !session.Step.IsStateless)
+        var failsOnEvenNode = fault == DeviceFaultKind.Error && session.Requester.Id.Index % 2 == 0;
+        var isPowerSwitch = !LeavesPower && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false };
+        if (failsOnEvenNode && isPowerSwitch && !session.Step.IsStateless)
             reply = new PowerReply(id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
@@ -296,13 +307,13 @@ internal sealed class PowerDevice : IWorldPart
         var had = !HasCut(target);
         if (session.Call.Action == PowerAction.Off) _cutByIt += target;
         if (session.Call.Action == PowerAction.On) _cutByIt -= target;
-        if (HasCut(target) != had) return;
+        var hasAccess = !HasCut(target);
+        if (hasAccess == had) return;
         _world.Truth.StorageChanged(target, _index, !had);
         foreach (var other in _unreserved - target) _world.Truth.PathsChanged(other);
         _unreserved = NodeSet.Empty;
-        var kind = !had ? FencingKind.Restored
-            : target == session.Call.Target ? FencingKind.Cut
-            : FencingKind.CutInstead;
+        var cutKind = target == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
+        var kind = had ? cutKind : FencingKind.Restored;
         Note(session, kind, target, had ? PowerOutcome.Off : PowerOutcome.On);
     }
 

@@ -21,6 +21,8 @@ internal sealed class Prohibitions(World world)
 
     // By group and banned node; a disable has no node. Until is zero without a lifetime.
     private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
+
+    // The newest request that each node has received to activate or deactivate a resource, and all requests sent.
     private readonly Dictionary<(NodeId Node, string Resource, bool Activates), IssuedOrder> _orders = [];
     private readonly Dictionary<(ViewId View, long Id, NodeId To), IssuedOrder> _sent = [];
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
@@ -67,7 +69,8 @@ internal sealed class Prohibitions(World world)
         if (raised is not StateApplied { At: var at }) return;
         // A second recovery may continue below the positions of a first one that its survivor does not know of
         // (a-second-recovery-commits-attributes-at-lower-positions).
-        var opensView = _terms.Add(at.Term) && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
+        var isNewTerm = _terms.Add(at.Term);
+        var opensView = isNewTerm && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
         // A lone node applies an entry before it is persisted, and sends nothing until it is. After a crash, a later
         // term continues without that entry (a-takeover-that-a-crash-undoes-commits-nothing).
         var undoes = at.Term > _loneTerm && at.Position <= Last.At.Position;
@@ -133,18 +136,22 @@ internal sealed class Prohibitions(World world)
         var id = cluster.Resources[call.Resource].Id;
         var group = cluster.Groups[cluster.FindGroupWith(id)];
         foreach (var each in cluster.Tickets)
-            if ((each.Resource == group.Id || each.Resource == id)
-                && cluster.FindArbitrated(each.Ticket) is null
-                && order.Configuration?.Tickets.Any(known => known.Id == each.Id) == true
-                && (each.Role != Role.Promoted || call.Action == AgentAction.Promote)
-                && _tickets.GetValueOrDefault(each.Ticket, default(Commit)) is { } revoked)
+        {
+            var isCovered = each.Resource == group.Id || each.Resource == id;
+            if (!isCovered || cluster.FindArbitrated(each.Ticket) is not null) continue;
+            var isKnownToCoordinator = order.Configuration?.Tickets.Any(known => known.Id == each.Id) == true;
+            var coversAction = each.Role != Role.Promoted || call.Action == AgentAction.Promote;
+            // A ticket that was never granted counts as revoked from the beginning.
+            var revocation = _tickets.GetValueOrDefault(each.Ticket, default(Commit));
+            if (isKnownToCoordinator && coversAction && revocation is { } revoked)
                 yield return Forbid($"the ticket {each.Ticket} is not granted", isTicket: true, revoked);
+        }
         if (_decisions.TryGetValue((group.Id, null), out var disable)
             && !commands.MayTakeEffect(OperatorAction.Enable, group.Index))
             yield return Forbid($"{group.Id} is disabled", isTicket: false, disable.Commit);
-        if (_decisions.TryGetValue((group.Id, place), out var ban)
-            && (ban.Until == 0 || !world.Truth.Lifetimes.MayBeOver(group.Index, ban.Until))
-            && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
+        var isBanned = _decisions.TryGetValue((group.Id, place), out var ban)
+            && (ban.Until == 0 || !world.Truth.Lifetimes.MayBeOver(group.Index, ban.Until));
+        if (isBanned && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
             yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit) with
             {
                 MayBeReplaced = commands.MayEndBan(group.Index, place),
@@ -201,8 +208,10 @@ internal sealed class Prohibitions(World world)
 
         void Set(NodeId? node, bool isForbidden, long until)
         {
-            var isOld = _decisions.Remove((group, node), out var old) && old.Until == until;
-            if (isForbidden) _decisions.Add((group, node), isOld ? old : (commit, until));
+            // A decision that has not changed keeps the commit that introduced it.
+            var existed = _decisions.Remove((group, node), out var old);
+            var isUnchanged = existed && old.Until == until;
+            if (isForbidden) _decisions.Add((group, node), isUnchanged ? old : (commit, until));
             AreInUse |= isForbidden;
         }
     }

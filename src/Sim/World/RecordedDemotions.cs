@@ -43,10 +43,11 @@ internal sealed class RecordedDemotions(World world)
 
         // With notifications, the stop is requested in a separate round. It was planned all along if the demotion
         // announced it, and no fault, command or view change came in between.
-        if (_announced.Remove(instance, out var demotion) && demotion.View == order.View
-            && world.Truth.LastFaultAt < demotion.At
-            && world.IndexOf(order.Resource) is >= 0 and var resource)
-            world.Truth.Promotion(resource).SwitchedOver -= to;
+        var wasAnnounced = _announced.Remove(instance, out var demotion);
+        var wasPlanned = wasAnnounced && demotion.View == order.View && world.Truth.LastFaultAt < demotion.At;
+        if (!wasPlanned) return;
+        var resource = world.IndexOf(order.Resource);
+        if (resource >= 0) world.Truth.Promotion(resource).SwitchedOver -= to;
     }
 
     /// <summary>Finds the former primaries that the coordinator of this promotion meant to keep as replicas.</summary>
@@ -55,9 +56,12 @@ internal sealed class RecordedDemotions(World world)
         var role = world.Truth.Promotion(promotion.Resource);
         var id = world.Configuration.Resources[promotion.Resource].Id;
         foreach (var node in role.DemotedOnRecord - promotion.Node)
-            if (!IsStopDue(node, promotion) && (!_stops.TryGetValue((node, id), out var stop)
-                || stop.View != promotion.Order.View || stop.At > promotion.Order.At))
-                role.SwitchedOver += node;
+        {
+            if (IsStopDue(node, promotion)) continue;
+            var wasStopRequested = _stops.TryGetValue((node, id), out var stop)
+                && stop.View == promotion.Order.View && stop.At <= promotion.Order.At;
+            if (!wasStopRequested) role.SwitchedOver += node;
+        }
     }
 
     /// <summary>

@@ -65,13 +65,15 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         };
     }
 
+    /// <summary>Starts or stops the site's resources as its lease demands, polls the arbiters, and sets the next timer.</summary>
     public void Advance()
     {
         var now = Now;
         var cleanStop = Now + TimeSpan.FromSeconds(1);
         if (_client.StateAt(now) == LeaseState.Held) _stoppedAt = _client.Lease.Until + ticket.AcquireAfter;
         else if (_client.StateAt(now) == LeaseState.Draining && cleanStop < _stoppedAt) _stoppedAt = cleanStop;
-        if (IsActive != now < _stoppedAt)
+        var shouldBeActive = now < _stoppedAt;
+        if (IsActive != shouldBeActive)
         {
             IsActive = !IsActive;
             world.Truth.Changed |= Aspect.Resources;
@@ -86,8 +88,9 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         var next = IsActive && (_stoppedAt < _client.NextPoll || _client.NextPoll <= now)
             ? _stoppedAt
             : _client.NextPoll;
-        if (next > now && next != _timerAt)
-            world.Witnesses.After(_clock.WhenShows((_timerAt = next).Ticks) - world.Simulation.Now, Advance);
+        if (next <= now || next == _timerAt) return;
+        _timerAt = next;
+        world.Witnesses.After(_clock.WhenShows(next.Ticks) - world.Simulation.Now, Advance);
     }
 
     private static TicketClient NewClient(World world, string name, ArbitratedTicket ticket) =>
@@ -100,7 +103,11 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
             _change ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
         if (_change?.Advance() is not { } answer) return;
         _change = null;
-        if (answer.Outcome != OperatorOutcome.Done && ++_attempts < MaxAttempts) return;
+        if (answer.Outcome != OperatorOutcome.Done)
+        {
+            _attempts++;
+            if (_attempts < MaxAttempts) return;
+        }
         _commands.Dequeue();
         _attempts = 0;
         AdvanceCommands();

@@ -40,7 +40,8 @@ internal sealed class RunningCopies(PhysicalTruth truth, ClusterConfiguration cl
 
     public void Reload(Resource resource, NodeId node)
     {
-        if (Remove(resource, node)) On(resource, node).Add(resource);
+        var wasRunning = Remove(resource, node);
+        if (wasRunning) On(resource, node).Add(resource);
         truth.Reloaded(resource.Index, node);
     }
 
@@ -68,7 +69,11 @@ internal sealed class RunningCopies(PhysicalTruth truth, ClusterConfiguration cl
     /// </summary>
     private List<Resource> On(Resource resource, NodeId node)
     {
-        if (!_copies.TryGetValue((resource.Index, node), out var copies)) _copies[(resource.Index, node)] = copies = [];
+        if (!_copies.TryGetValue((resource.Index, node), out var copies))
+        {
+            copies = [];
+            _copies[(resource.Index, node)] = copies;
+        }
         if (!truth.IsActive(resource.Index, node)) copies.Clear();
         return copies;
     }

@@ -15,6 +15,8 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
+    // The codes of this part's occurrences. Answered: the keeper has answered a promotion. Starting: a start polls its
+    // keeper again. WritesOverdue: an action has reached its timeout while it waits for its attribute writes.
     private const int Ended = 0;
     private const int TimedOut = 1;
     private const int Answered = 2;
@@ -30,6 +32,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private static readonly long StartPoll = TimeSpan.FromMilliseconds(20).Ticks;
 
+    // OCF exit codes.
     private const int Success = 0;
     private const int GeneralError = 1;
     private const int Unimplemented = 3;
@@ -88,8 +91,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     public void Ask(int component, AgentCall call)
     {
-        if (_world.IndexOf(call.Definition) is var index && index != call.Resource)
-            call = call with { Definition = call.Definition with { Index = index } };
+        // The node's file may number the resources differently than the world does.
+        var index = _world.IndexOf(call.Definition);
+        if (index != call.Resource) call = call with { Definition = call.Definition with { Index = index } };
+        // Former is the definition before a reload. An agent cannot reload parameters that identify its copy.
         if (call.Former is { } previous && !RunningCopies.AreSameCopy(previous, call.Definition))
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: "");
@@ -126,8 +131,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var duration = _random.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : defaultValue);
         var neverEnds = run.Fault?.How == ResourceFaultKind.NeverEnds;
         var hangs = neverEnds || run.Fault?.How == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
+        var timeout = call.Timeout.Ticks + (neverEnds ? GivesUp : 0);
         _world.Simulation.Schedule(
-            hangs ? call.Timeout.Ticks + (neverEnds ? GivesUp : 0) : duration,
+            hangs ? timeout : duration,
             new Occurrence(this, hangs ? TimedOut : Ended, _node.IncarnationCount, Number: 0, run));
     }
 
@@ -140,10 +146,17 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended)
-            ApplyEffect(run);
-        if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
-        run.Fault?.HasShown = true;
+        if (occurrence.Incarnation != _node.IncarnationCount)
+        {
+            // The agent has outlived its daemon. It takes effect unless it has been killed since.
+            var wasOrphaned = _leftovers.Remove(run);
+            if (wasOrphaned && !_node.IsSuspended) ApplyEffect(run);
+            return;
+        }
+
+        var wasRunning = _running.Remove(run);
+        if (!wasRunning) return;
+        if (run.Fault is { } fault) fault.HasShown = true;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
         else if (occurrence.Code == Starting) Succeed(run);
         else if (occurrence.Code == Answered) OnAnswered(run, (int)occurrence.Number);
@@ -184,6 +197,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _services = null;
     }
 
+    /// <summary>Kills the agents that have outlived the previous daemon.</summary>
     public void KillLeftovers() => _leftovers.Clear();
 
     public void LosePower()
@@ -268,7 +282,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
                 _world.Truth.SeenStopped(run.Call.Resource, _node.Id);
             else if (active && !isPromoted && !servesOn) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
-            var code = isPromoted ? RunningPromoted : active ? Success : NotRunning;
+            var unpromotedCode = active ? Success : NotRunning;
+            var code = isPromoted ? RunningPromoted : unpromotedCode;
             Reply(run, AgentOutcome.Exited, code, active ? "" : "not running");
             return;
         }
@@ -310,6 +325,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _world.Simulation.Schedule(StartPoll, new Occurrence(this, Starting, _node.IncarnationCount, Number: 0, run));
     }
 
+    /// <summary>Decides at random whether an interrupted action has taken effect, and if so applies the effect.</summary>
     private bool DrawEffect(AgentRun run)
     {
         var hasOccurred = run.HasEffect && _random.CoinFlip();
@@ -354,8 +370,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         return ReportsPromoted(resource) ? ScorePromoted : ScoreUnpromoted;
     }
 
-    private bool ReportsPromoted(int resource) => _world.Truth.Promotion(resource) is var role
-        && (role.ActiveOn - role.DemotedOnRecord).Contains(_node.Id);
+    private bool ReportsPromoted(int resource)
+    {
+        var role = _world.Truth.Promotion(resource);
+        return (role.ActiveOn - role.DemotedOnRecord).Contains(_node.Id);
+    }
 
     /// <summary>
     /// Finishes an action. An agent that was not killed first sets its promotion score (<c>crm_master</c>), and exits
@@ -439,23 +458,25 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isKnown =
             run.Call.Action == AgentAction.Demote && exitCode == NotRunning && _failed.Contains(resource.Index);
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.Declined;
-        var expected = outcome == AgentOutcome.Exited
-            && (isActive || isDeclined || isKnown || (isProbe && exitCode == NotRunning));
+        var isExpectedCode = isActive || isDeclined || isKnown || (isProbe && exitCode == NotRunning);
+        var expected = outcome == AgentOutcome.Exited && isExpectedCode;
         _world.Watcher.ActionEnded(_node.Id, run.Call, outcome, expected, isActive);
         if (!expected) _world.Truth.ActionFailed(run.Call, _node.Id, outcome, exitCode);
         if (!expected) _failed.Add(resource.Index);
         else if (run.Call.Action == AgentAction.Start) _failed.Remove(resource.Index);
-        if (run.Works && run.Call.Action != AgentAction.Notify) _world.Truth.Noticed(resource.Index, _node.Id, isProbe);
         // Whatever the kind of fault, these exit codes mislead the node about the instance's state.
-        else if (!run.Works && outcome == AgentOutcome.Exited && (expected || (isProbe && exitCode != GeneralError)))
-            _world.Truth.Resource(resource.Index).Unnoticed += _node.Id;
+        var isMisleading = outcome == AgentOutcome.Exited && (expected || (isProbe && exitCode != GeneralError));
+        if (run.Works && run.Call.Action != AgentAction.Notify) _world.Truth.Noticed(resource.Index, _node.Id, isProbe);
+        else if (!run.Works && isMisleading) _world.Truth.Resource(resource.Index).Unnoticed += _node.Id;
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(
             delay: 0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
         if (!SimService.IsNeeded(resource)) return;
         _services ??= new SimService?[_world.Configuration.Resources.Count];
-        (_services[resource.Index] ??= new SimService(_world, _node, resource)).AgentEnded(run.Call, reply);
+        var service = _services[resource.Index] ?? new SimService(_world, _node, resource);
+        _services[resource.Index] = service;
+        service.AgentEnded(run.Call, reply);
     }
 
     private AgentModel ModelOf(int resource) =>
@@ -489,6 +510,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         public bool HasEffect => Works && Unprepared is null && Keeper is null && Call.Action != AgentAction.Monitor;
     }
 
+    /// <summary>A client that runs a callback when its attribute write is answered.</summary>
     private sealed record ScoreTold(Action Then) : IClient
     {
         public void OnAnswer(ClientAnswer answer, bool isLast) => Then();

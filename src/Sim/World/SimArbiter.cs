@@ -55,7 +55,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         }
 
         _unanswered.Add(reply);
-        (_host ??= Start()).OnRequest(caller, OverTheWire(request), reply);
+        _host ??= Start();
+        _host.OnRequest(caller, OverTheWire(request), reply);
     }
 
     /// <summary>Puts a record into the arbiter's store before its first start.</summary>
@@ -88,7 +89,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     void IArbiterPorts.Answer(object call, Message? answer, string fault)
     {
         var reply = (Action<Message?, string>)call;
-        Invariant.That(_unanswered.Remove(reply));
+        var wasUnanswered = _unanswered.Remove(reply);
+        Invariant.That(wasUnanswered);
         reply(answer is null ? null : OverTheWire(answer), fault);
     }
 
@@ -149,6 +151,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         _syncedAt = Math.Max(_syncedAt + 1, now + Witnesses.DelayOf(name));
         Witnesses.After(_syncedAt - now, () =>
         {
+            // The arbiter has crashed since the write began.
             if (host != _host) return;
             if (Witnesses.Has(WitnessFaultKind.CrashOnWrite, name))
             {

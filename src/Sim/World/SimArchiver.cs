@@ -20,6 +20,7 @@ internal sealed class SimArchiver(SimArchive archive)
 
     public void OnMachineErased() => _queue.Clear();
 
+    /// <summary>Archives the queue, and what a primary has written so far.</summary>
     /// <param name="written">The WAL of a primary; null for a standby.</param>
     public void Archive(SimWal? written)
     {

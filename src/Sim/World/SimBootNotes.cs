@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The boot notes of a simulated machine. They are kept in memory, and last only until the next boot.
+/// The boot notes of a simulated machine: records that survive a restart of the daemon, but not the next boot.
 /// </summary>
 internal sealed class SimBootNotes : IBootNotes
 {

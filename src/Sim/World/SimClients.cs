@@ -23,7 +23,8 @@ internal sealed class SimClients : IClients
 
     public ClientCall Connect(IClient client)
     {
-        _clients.Add(++_last, client);
+        _last++;
+        _clients.Add(_last, client);
         return new ClientCall(_last, Number: 1);
     }
 
@@ -32,7 +33,8 @@ internal sealed class SimClients : IClients
     {
         var routes = node.Stack?.Routes ?? throw new InvariantViolation("no daemon listens on this node");
         var isRemote = world.Configuration.RemoteNodes.Contains(node.Id);
-        var connection = new SimConnection(world, node, new ProgramCalls(++_last, access, routes, isRemote));
+        _last++;
+        var connection = new SimConnection(world, node, new ProgramCalls(_last, access, routes, isRemote));
         _connections.Add(_last, connection);
         return connection;
     }

@@ -35,10 +35,16 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
-        var random = _random ??= new RandomSource(world.Choices, "changes", world.Configuration.NameOf(node.Id));
-        var takes = call is KeepEvidence ? EvidenceTakes.Ticks
-            : call is TryFile ? TrialTakes.Ticks
-            : random.Draw(call is InstallRevision { IsLive: true } && random.Below(8) == 0 ? Slow : Quick);
+        _random ??= new RandomSource(world.Choices, "changes", world.Configuration.NameOf(node.Id));
+        var random = _random.Value;
+        var takes = call switch
+        {
+            KeepEvidence => EvidenceTakes.Ticks,
+            TryFile => TrialTakes.Ticks,
+            InstallRevision { IsLive: true } => random.Draw(random.Below(8) == 0 ? Slow : Quick),
+            _ => random.Draw(Quick),
+        };
+        // These calls touch files, so Happen carries them out later, subject to the disk's faults.
         if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
             world.Simulation.Schedule(takes, new(this, Code: 0, node.IncarnationCount, component, call));
@@ -108,7 +114,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
         var previous = node.Program.Written ?? node.Program.File;
-        (node.Program.File, node.Keys.InUse) = (next, install.File.KeyFiles);
+        node.Program.File = next;
+        node.Keys.InUse = install.File.KeyFiles;
         node.FenceAgents.Remember();
         if (install.IsLive)
         {
@@ -128,6 +135,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         if (install.MayWriteLater && node.Disk.Error != "") SetWritten(previous);
     }
 
+    /// <summary>Records the older file that stays on the disk after a failed write; null once the disk has the running file.</summary>
     private void SetWritten(ClusterConfiguration? written)
     {
         var state = written is null ? FileState.Same : FileState.Unwritten;

@@ -18,6 +18,8 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     private const int Lag = 100;
 
     private readonly Copy[] _copies = [.. world.Configuration.Nodes.Select(_ => new Copy())];
+
+    // The primaries that accept writes, the number of acknowledged writes, and how many of those no failover may lose.
     private NodeSet _writing;
     private long _acknowledged;
     private long _protected;
@@ -26,11 +28,12 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     public bool IsSynchronous => isSynchronous;
 
     /// <summary>Null for a resource without data.</summary>
-    public static SimDatabase? Of(World world, Resource resource) =>
-        resource is { Agent: "ocf:heartbeat:pgsql", CloneOptions.PromotedMax: 1 }
-        && resource.Parameters.FirstOrDefault(each => each.Key == "rep_mode").Value is ("sync" or "async") and var mode
-            ? new SimDatabase(world, resource.Index, mode == "sync")
-            : null;
+    public static SimDatabase? Of(World world, Resource resource)
+    {
+        if (resource is not { Agent: "ocf:heartbeat:pgsql", CloneOptions.PromotedMax: 1 }) return null;
+        var mode = resource.Parameters.FirstOrDefault(each => each.Key == "rep_mode").Value;
+        return mode is "sync" or "async" ? new SimDatabase(world, resource.Index, mode == "sync") : null;
+    }
 
     public long PositionOf(NodeId node) => _copies[node.Index].Position;
 
@@ -58,7 +61,8 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
         {
             IsStatusGivenUp = world.Truth.Prohibitions.Attributes.IsGivenUp(StatusOf(node)),
         };
-        _acknowledged = _protected = promotion.Kept;
+        _acknowledged = promotion.Kept;
+        _protected = promotion.Kept;
         foreach (var copy in _copies) copy.Position = Math.Min(copy.Position, promotion.Kept);
         _copies[node.Index].Successors = NodeSet.Empty;
         Refresh();
@@ -95,6 +99,7 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
         }
     }
 
+    /// <summary>Accounts for the writes since the last call.</summary>
     private void Advance()
     {
         var writes = world.Simulation.Now / TimeSpan.TicksPerMillisecond - _countedUntilMs;
@@ -116,9 +121,10 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     {
         foreach (var node in primary.Streaming)
         {
-            var sent = !primary.Successors.Contains(node) ? primary.Position - Lag
-                : isSynchronous ? primary.Position
-                : Math.Clamp(_protected, primary.Position - Lag, primary.Position);
+            long sent;
+            if (!primary.Successors.Contains(node)) sent = primary.Position - Lag;
+            else if (isSynchronous) sent = primary.Position;
+            else sent = Math.Clamp(_protected, primary.Position - Lag, primary.Position);
             _copies[node.Index].Position = Math.Max(PositionOf(node), sent);
         }
     }

@@ -18,10 +18,11 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// </summary>
     public const int MaxWaiting = 32 << 20;
 
+    // The codes of this part's occurrences: a sync has ended, or a write has left the cache of a disk that loses syncs.
     private const int Synced = 0;
     private const int Drained = 1;
 
-    /// <summary>How long after acknowledging a write the planted lying disk persists it.</summary>
+    /// <summary>How long after acknowledging a write the disk persists it, if the run's option <c>DisksLie</c> is set.</summary>
     private static readonly SpanDistribution LyingDrain =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(40), TimeSpan.FromMilliseconds(400));
 
@@ -29,6 +30,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly SimNode _node;
     private readonly RandomSource _random;
     private readonly RandomSource _faultRandom;
+
+    // The writes that wait for a sync, and those that the disk has acknowledged although they are not durable.
     private readonly Queue<Pending> _pending = new();
     private readonly Queue<Pending> _cache = new();
     private readonly WireWriter _writer = new();
@@ -38,6 +41,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private DiskFaultKind _how;
     private SpanDistribution _drain;
     private bool _misdirects;
+
+    // Incremented to cancel the sync that is under way.
     private int _attempt;
     private long _waitingBytes;
 
@@ -213,9 +218,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _attempt++;
         _busy = false;
+        // A planned state is twice the number of kept writes, plus one if the next write is torn.
         var tears = _how == DiskFaultKind.Torn || PlannedState % 2 == 1;
-        for (var kept = PlannedState / 2 ?? _random.Below(_pending.Count + 1); kept > 0; kept--)
-            Keep(_pending.Dequeue());
+        var keptWrites = PlannedState / 2 ?? _random.Below(_pending.Count + 1);
+        for (var i = 0; i < keptWrites; i++) Keep(_pending.Dequeue());
         if (tears && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
         _pending.Clear();
         _waitingBytes = 0;
@@ -286,7 +292,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
         if (_busy || IsStalled || _pending.Count == 0) return;
         _busy = true;
         var isCovered = _batch.Attempt == _attempt && _batch.Left > 0;
-        var left = isCovered ? _batch.Left : _how == DiskFaultKind.Slow ? _pending.Count : 1;
+        var newBatchSize = _how == DiskFaultKind.Slow ? _pending.Count : 1;
+        var left = isCovered ? _batch.Left : newBatchSize;
         _batch = (_attempt, left - 1);
         _world.Simulation.Schedule(isCovered ? 0 : _random.Draw(Latency), new Occurrence(this, Synced, _attempt));
     }

@@ -18,6 +18,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     private readonly Dictionary<string, FenceAbilities?> _read = [];
     private readonly HashSet<string> _failed = [];
     private readonly HashSet<string> _reportedByPeers = [];
+
+    // The agents that the node has stored as fencing storage, and the number of the disk that holds this list.
     private (int Disk, string[] Agents) _remembered = (0, []);
     private RandomSource? _random;
     private long _delay;
@@ -69,7 +71,10 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     public FenceAbilities Describe(FencingDevice device, bool isUrgent)
     {
         if (!_read.TryGetValue(device.Agent, out var known) || (known is null && !isUrgent))
-            _read[device.Agent] = known = Read(device);
+        {
+            known = Read(device);
+            _read[device.Agent] = known;
+        }
         return known ?? FenceAbilities.Unknown;
     }
 
@@ -112,7 +117,9 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     {
         if (world.Power.Find(device.Id)?.ConsumeFault(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
             return SimulatedCluster.Describe(device);
-        if (_failed.Add(device.Agent) && _failed.Count == 1)
+        // The first failure starts the retries.
+        var isNewFailure = _failed.Add(device.Agent);
+        if (isNewFailure && _failed.Count == 1)
             world.Simulation.Schedule(NextRetry(), new Occurrence(this, Code: 0, node.IncarnationCount));
         _random ??= new RandomSource(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
         _delay = Math.Max(_delay, Math.Min(MaxTime, _random.Value.Draw(fault.Takes)));

@@ -81,7 +81,11 @@ internal sealed class SimFiles(ClusterConfiguration first)
                 file.Recipe with { Keys = keys.PreviousKey == "" ? [keys.Key] : [keys.Key, keys.PreviousKey] },
             _ => throw new InvariantViolation($"a simulated file takes no {call.GetType().Name}"),
         };
-        if (!_edits.TryGetValue(recipe, out var edited)) _edits.Add(recipe, edited = Add(recipe));
+        if (!_edits.TryGetValue(recipe, out var edited))
+        {
+            edited = Add(recipe);
+            _edits.Add(recipe, edited);
+        }
         return new FileEdited(call.Id, edited.Content);
     }
 

@@ -23,6 +23,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private Action<int>? _onPromoted;
     private Instant _since;
     private Instant _publishedAt;
+
+    // The id of the promotion that the agent has requested; zero if there is none.
     private ulong _attempt;
     private ulong _revision;
     private int _kills;
@@ -144,15 +146,22 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     private void Decide(DatabaseSettings settings)
     {
-        if (_link is not { HasEnded: false } && Node.IsRunning) (_link = new(Node, Definition.Id, Wake)).Open();
+        if (_link is not { HasEnded: false } && Node.IsRunning)
+        {
+            _link = new KeeperLink(Node, Definition.Id, Wake);
+            _link.Open();
+        }
         var input = Observe(settings);
         if (input.Local.IsStreaming || Server.IsPrimary) _kills = 0;
         Server.HoldsArchiving = input.State?.Record.HoldsArchiving ?? Server.HoldsArchiving;
+        // A commit is over once the record has a new revision.
         _isCommitting &= input.State is null || input.State.Revision == _revision;
         Publish(input);
-        if (Procedure is { } procedure && (procedure.Round != _round || (Server.IsPrimary
-            && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping)))
-            all.OnSeen(procedure);
+        if (Procedure is { } procedure)
+        {
+            var mustStopPrimary = Server.IsPrimary && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping;
+            if (procedure.Round != _round || mustStopPrimary) all.OnSeen(procedure);
+        }
         _round = Procedure?.Round ?? 0;
         var step = world.Options.CopyRules(_election.AddTo(input));
         if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
@@ -351,12 +360,19 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         if (_step is null) Sleep(0);
     }
 
-    private void Sleep(long ms) =>
-        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new Occurrence(this, Code: 0, Number: ++_turn));
+    /// <summary>Sets the keeper's timer, which makes the previous one stale.</summary>
+    private void Sleep(long ms)
+    {
+        _turn++;
+        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new Occurrence(this, Code: 0, Number: _turn));
+    }
 
-    private string Describe(SyncRule rule) => rule.IsAlone ? "commits alone"
-        : rule.Awaited.Count == 0 ? "commits nothing"
-        : $"commits with {string.Join(" or ", rule.Awaited.Select(each => NameOf(each.Node)))}";
+    private string Describe(SyncRule rule)
+    {
+        if (rule.IsAlone) return "commits alone";
+        if (rule.Awaited.Count == 0) return "commits nothing";
+        return $"commits with {string.Join(" or ", rule.Awaited.Select(each => NameOf(each.Node)))}";
+    }
 
     private string NameOf(NodeId node) => world.Configuration.NameOf(node);
 

@@ -27,16 +27,24 @@ internal sealed class SimKeys(World world, SimNode node)
     public bool Has(string key) => _stored.Contains(key);
 
     /// <summary>Whether this node can decrypt a message that a peer has sent to it.</summary>
-    public bool Understands(SimNode sender, Message message) =>
-        ReferenceEquals(InUse, sender.Keys.InUse) || InUse.Any(sender.Keys.InUse.Contains)
-        || (RetiredKeyTraffic.MayReceive(message) && HasRetiredKeyOf(sender))
-        || (RetiredKeyTraffic.MaySend(message) && sender.Keys.HasRetiredKeyOf(node));
+    public bool Understands(SimNode sender, Message message)
+    {
+        var sharesKey = ReferenceEquals(InUse, sender.Keys.InUse) || InUse.Any(sender.Keys.InUse.Contains);
+        if (sharesKey) return true;
+        // A removed node and a member may still exchange certain messages under the removed node's retired key.
+        return (RetiredKeyTraffic.MayReceive(message) && HasRetiredKeyOf(sender))
+            || (RetiredKeyTraffic.MaySend(message) && sender.Keys.HasRetiredKeyOf(node));
+    }
 
     public RetiredKeyRead Read(ReadRetiredKey call) =>
         new(call.Id, Has(call.File) && !InUse.Contains(call.File) ? ContentOf(call.File) : default);
 
     /// <summary>An operator puts these keys on the machine, with a cluster file that names them.</summary>
-    public void Copy(IReadOnlyList<string> keys) => _stored.AddRange(InUse = keys);
+    public void Copy(IReadOnlyList<string> keys)
+    {
+        InUse = keys;
+        _stored.AddRange(keys);
+    }
 
     /// <returns>The reason why a key of the file is unavailable; empty if the machine has them all.</returns>
     public string WhyMissing(ParsedFile? file) =>
@@ -44,8 +52,11 @@ internal sealed class SimKeys(World world, SimNode node)
 
     /// <summary>Returns the peers that cannot prove that they have the given key of this node.</summary>
     public NodeSet FindWithout(int key) => (node.Program.File.AllNodes - node.Id).Where(peer =>
-        world.Nodes[peer.Index] is var other && !(other.IsRunning && world.Network.AreConnected(node.Id, peer)
-            && other.Keys.InUse.Contains(InUse.ElementAtOrDefault(key))));
+    {
+        var other = world.Nodes[peer.Index];
+        var isReachable = other.IsRunning && world.Network.AreConnected(node.Id, peer);
+        return !isReachable || !other.Keys.InUse.Contains(InUse.ElementAtOrDefault(key));
+    });
 
     public KeyMade Make(MakeKey call) => new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_made}.key", call.Receivers);
 

@@ -35,7 +35,8 @@ internal sealed class SimNetwork
     public SimNetwork(World world, NetworkModel model)
     {
         _world = world;
-        var count = _width = world.Configuration.Nodes.Count;
+        var count = world.Configuration.Nodes.Count;
+        _width = count;
         _links = new SimLink[count * count];
         _last = new Travelling[count];
         for (var i = 0; i < _links.Length; i++)
@@ -136,8 +137,10 @@ internal sealed class SimNetwork
         var before = _unplugged;
         _unplugged = Cables.Unplugged;
         foreach (var node in (before - _unplugged) | (_unplugged - before))
-            _world.Nodes[
-                node.Index].Schedule(delay: 0, NodeInput.Command, number: 0, new CarrierChanged(before.Contains(node)));
+        {
+            var change = new CarrierChanged(IsUp: before.Contains(node));
+            _world.Nodes[node.Index].Schedule(delay: 0, NodeInput.Command, number: 0, change);
+        }
         _world.Truth.ConnectionsChanged();
     }
 
@@ -230,10 +233,8 @@ internal sealed class SimNetwork
         var random = link.RandomSourceFor(sent.Original);
         var quality = link.Quality;
         long waits = 0;
-        if (link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits))
-            || (sent.Original is NetworkBeat beat
-                ? random.Happens(link.State.CommonLoss) || random.Happens(link.State.Losses[beat.Network])
-                : random.Happens(quality.Loss)))
+        var isBlocked = link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits));
+        if (isBlocked || DrawLoss(random, link, quality, sent.Original))
         {
             Lost++;
             _world.Simulation.Recorder?.Lost(from, to, sent.Copy, link.IsCut);
@@ -245,6 +246,12 @@ internal sealed class SimNetwork
         Deliver(random, quality, from, to, sent, waits);
         if (random.Happens(quality.Duplicate)) Deliver(random, quality, from, to, sent, waits);
     }
+
+    /// <summary>Decides at random whether a packet is lost. A heartbeat of one network suffers that network's own loss.</summary>
+    private static bool DrawLoss(in RandomSource random, SimLink link, LinkQuality quality, Message message) =>
+        message is NetworkBeat beat
+            ? random.Happens(link.State.CommonLoss) || random.Happens(link.State.Losses[beat.Network])
+            : random.Happens(quality.Loss);
 
     private bool Carries(NodeId from, SimWire wire, LinkQuality quality, Message original, out long waits)
     {

@@ -20,6 +20,8 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly NodeTimers _timers;
     private readonly RandomSource _random;
     private readonly SimBootNotes _notes = new();
+
+    // How often the daemon has left the cluster with all resources stopped, which counts like a boot.
     private int _departures;
     private ulong _refusedUpTo;
     private bool _isRestarting;
@@ -190,7 +192,8 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (!HasPower) return;
         HasPower = false;
-        HasBooted = _awaitsSpace = false;
+        HasBooted = false;
+        _awaitsSpace = false;
         PowerGeneration++;
         _sleep.Break();
         if (IsRunning) EndIncarnation(why);
@@ -206,7 +209,8 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (!HasPower || IsRunning || _sleep.Postpones(StartDaemon)) return;
         Program.File = FenceAgents.Scope(Program.Written ?? Program.File, running: null);
-        if (FenceAgents.ConsumeDelay() is > 0 and var delay)
+        var delay = FenceAgents.ConsumeDelay();
+        if (delay > 0)
         {
             StartAfter(delay);
             return;
@@ -224,7 +228,9 @@ internal sealed class SimNode : IWorldPart, IClock
         }
 
         if (store.Torn > 0) _world.Report(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
-        IsPaused = LeftCleanly = _awaitsSpace = false;
+        IsPaused = false;
+        LeftCleanly = false;
+        _awaitsSpace = false;
         Clients = new SimClients { LossCount = Clients.LossCount };
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
         {
@@ -234,13 +240,14 @@ internal sealed class SimNode : IWorldPart, IClock
         };
         var now = _world.Simulation.Now;
         var stack = _world.BuildStack(Id);
-        var host = _host = new NodeHost(Id, stack, ports, _world)
+        var host = new NodeHost(Id, stack, ports, _world)
         {
             Speaks = Program.Start(), Evidence = Program.Evidence, RefusedUpTo = _refusedUpTo,
 
             // Derived from a hash instead of a random choice, so that identities also differ in a shrunk run.
             Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
         };
+        _host = host;
         _refusedUpTo = 0;
         _world.Truth.DaemonChanged(Id, isRunning: true, "starts its daemon");
         var byClock = Incarnations.ByClock(Clock.ExactDate(now));

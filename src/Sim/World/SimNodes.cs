@@ -15,7 +15,13 @@ internal sealed class SimNodes : IEnumerable<SimNode>
         _byNumber = new SimNode?[nodes.IndexLimit];
         _all = new SimNode[nodes.Count];
         var count = 0;
-        foreach (var node in nodes) _all[count++] = _byNumber[node.Index] = create(node);
+        foreach (var node in nodes)
+        {
+            var machine = create(node);
+            _byNumber[node.Index] = machine;
+            _all[count] = machine;
+            count++;
+        }
     }
 
     /// <summary>The highest node number plus one, which is the length of an array indexed by number.</summary>

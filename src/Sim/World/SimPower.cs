@@ -41,10 +41,11 @@ internal sealed class SimPower
     public DeviceFault? ConsumeDriverFault(NodeId node)
     {
         foreach (var device in _devices)
-            if ((device.ConsumeFault(node, DeviceFaultKind.DriverError)
-                ?? device.ConsumeFault(node, DeviceFaultKind.DriverSlow))
-                is { } fault)
-                return fault;
+        {
+            var fault = device.ConsumeFault(node, DeviceFaultKind.DriverError)
+                ?? device.ConsumeFault(node, DeviceFaultKind.DriverSlow);
+            if (fault is not null) return fault;
+        }
         return null;
     }
 
@@ -81,6 +82,7 @@ internal sealed class SimPower
     {
         public void Ask(int component, PowerCall call)
         {
+            // For a watchdog device, these actions go to the node's own watchdog driver.
             var isOfWatchdog = call.Action is PowerAction.KeepOn or PowerAction.On or PowerAction.Off;
             if (call.Device.IsWatchdog && isOfWatchdog)
             {

@@ -13,8 +13,12 @@ namespace Ocf.Sim;
 internal sealed class SimProcedureWorker(SimReplication all, RandomSource random)
 {
     private (SimWal? Wal, LocalCopy Shown) _aside;
+
+    // The WAL of the new data, and the WAL that it is made from; null if the job cannot succeed.
     private (SimWal Wal, SimWal Source)? _result;
     private SimWalRange[] _fetched = [], _walAside = [], _replacedWal = [];
+
+    // The data that the last adoption replaced. A restore that undoes that adoption needs its WAL.
     private SimWal? _replaced;
     private DatabaseGoal? _goal;
     private long _endsAtMs;
@@ -28,6 +32,7 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
     /// <summary>The WAL that is on the disk besides that of the copy.</summary>
     public IEnumerable<SimWal?> Kept => Replacement is null ? [] : [_aside.Wal];
 
+    /// <summary>Begins the check that precedes a procedure.</summary>
     /// <param name="fetched">The WAL of other copies.</param>
     public void Examine(DatabaseProcedure procedure, SimWalRange[] fetched)
     {
@@ -36,6 +41,7 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
         _fetched = fetched;
     }
 
+    /// <summary>Sets the present data aside and begins the job: an upgrade if the procedure has a <c>From</c> version, else a restore.</summary>
     /// <param name="present">The data that is in the data directory.</param>
     /// <param name="keptWal">The WAL that is on this node.</param>
     /// <param name="old">For an upgrade: the data of the last primary, if this node has it.</param>
@@ -64,6 +70,7 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
                 : null;
     }
 
+    /// <summary>Ends the check or the job once its time is up. A null <c>Failure</c> means that the work still runs, and an empty one that it has succeeded.</summary>
     public void Proceed()
     {
         if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;
@@ -120,10 +127,11 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
 
     private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal)
     {
-        var wanted = goal.UndoesRestore && record.Restored is { } last
-            ? all.Archive.FindLatest(last.FormerSystem, last.Procedure.FormerEnd.Timeline, _replaced)
-            : goal.TakesAllWal ? all.Archive.FindLatest(record.System, record.Timeline, _aside.Wal)
-            : all.Writes.AsOf(goal.Time);
+        SimWal? wanted;
+        if (goal.UndoesRestore && record.Restored is { } last)
+            wanted = all.Archive.FindLatest(last.FormerSystem, last.Procedure.FormerEnd.Timeline, _replaced);
+        else if (goal.TakesAllWal) wanted = all.Archive.FindLatest(record.System, record.Timeline, _aside.Wal);
+        else wanted = all.Writes.AsOf(goal.Time);
         if (wanted is not { } target) return null;
         var reached = all.Archive.Replay(target, [.. _walAside, .. _replacedWal, .. _fetched]);
         return goal.TakesAllWal || reached == target ? reached : null;

@@ -10,7 +10,15 @@ namespace Ocf.Sim;
 internal sealed class SimProgram(World world, NodeId node) : INetwork
 {
     /// <summary>The cluster file on the machine: the next start of the daemon reads it.</summary>
-    public ClusterConfiguration File { get; set => (field, Written) = (value, null); } = world.Configuration;
+    public ClusterConfiguration File
+    {
+        get;
+        set
+        {
+            field = value;
+            Written = null;
+        }
+    } = world.Configuration;
 
     /// <summary>
     /// The older file that is still on the disk while the daemon runs a revision that it could not write; else null.
@@ -43,7 +51,8 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
         RetiredKeys = [];
         AcceptsStrangers = false;
         Outsiders = NodeSet.Empty;
-        return Speaks = Installed;
+        Speaks = Installed;
+        return Speaks;
     }
 
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);

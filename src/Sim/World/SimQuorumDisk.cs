@@ -29,6 +29,7 @@ internal sealed class SimQuorumDisk(World world, string path)
         IsUsedByCopy = false;
     }
 
+    /// <summary>Answers a call from a copy of the cluster at once.</summary>
     /// <param name="mayTake">
     /// Whether the copy may legitimately take the disk over. If not, its write grants no exemption, and the cluster
     /// must still get the vote.
@@ -92,10 +93,11 @@ internal sealed class SimQuorumDisk(World world, string path)
         else if (Has(WitnessFaultKind.Down) || Has(WitnessFaultKind.CrashOnWrite)) Fail(call, exchange);
         else if (Has(WitnessFaultKind.Slow)) exchange.Travel(path, Read);
         else Read();
-        if (_waiting.FindIndex(each => each.Exchange.Node == node && !each.Exchange.IsOver) is >= 0 and var place)
+        var nextIndex = _waiting.FindIndex(each => each.Exchange.Node == node && !each.Exchange.IsOver);
+        if (nextIndex >= 0)
         {
-            var next = _waiting[place];
-            _waiting.RemoveAt(place);
+            var next = _waiting[nextIndex];
+            _waiting.RemoveAt(nextIndex);
             Ask(next.Call, next.Exchange);
         }
 

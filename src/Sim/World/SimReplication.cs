@@ -91,8 +91,13 @@ internal sealed class SimReplication : IDatabaseTruth
             var cluster = _world.Configuration;
             var nodes = DatabaseSettings.Of(cluster.Resources[_resource]).NodesIn(cluster);
             var running = _world.Truth.Resource(_resource).ActiveOn;
-            return running.Where(node => Keepers[node.Index] is var keeper && (keeper.IsEligible(running)
-                || (!_wasErased && (running & keeper.Members).Contains(nodes) && Writes.LastPrimary == node)));
+            return running.Where(node =>
+            {
+                var keeper = Keepers[node.Index];
+                if (keeper.IsEligible(running)) return true;
+                var areAllAvailable = !_wasErased && (running & keeper.Members).Contains(nodes);
+                return areAllAvailable && Writes.LastPrimary == node;
+            });
         }
     }
 
@@ -113,7 +118,8 @@ internal sealed class SimReplication : IDatabaseTruth
     /// <summary>A keeper sees a new stage of the procedure.</summary>
     public void OnSeen(DatabaseProcedure procedure)
     {
-        if (procedure.Stage == DatabaseStage.Done && _finished.Add(procedure.Id)) _world.Truth.DataChanged(_resource);
+        var isNewlyFinished = procedure.Stage == DatabaseStage.Done && _finished.Add(procedure.Id);
+        if (isNewlyFinished) _world.Truth.DataChanged(_resource);
         OnAdvancing();
     }
 

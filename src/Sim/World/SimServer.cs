@@ -30,7 +30,11 @@ internal sealed class SimServer(
 
     // By the standby's node index: what its WAL sender reports, and when it last received something.
     private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _senders = [];
+
+    // The part of the copy's report that is stored. Observe computes the rest.
     private LocalCopy _shown = LocalCopy.Empty;
+
+    // The synchronous replication rule that is in effect, and the server from which this one streams.
     private SyncRule _rule = SyncRule.Never;
     private SimServer? _source;
 
@@ -39,6 +43,8 @@ internal sealed class SimServer(
 
     // The timeline whose history the running server has fetched last.
     private SimTimeline? _target;
+
+    // The data to which the fault RolledBack resets this copy.
     private SimWal? _backup;
     private bool _isRolledBack, _wasIncomplete;
     private bool _isAtRest, _isRaised, _isFromBackup, _hasTriedBackup, _hasFetchFailed;
@@ -47,6 +53,8 @@ internal sealed class SimServer(
     // True if the server has replayed WAL while a tablespace was missing.
     private bool _hasGaps;
     private long _oldest;
+
+    // In writes: how far this standby stays behind its primary, and how much it must replay at its next start.
     private long _lag;
     private long _unreplayed;
     private long _readyAtMs, _replayedAtMs, _progressAtMs, _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
@@ -342,7 +350,11 @@ internal sealed class SimServer(
     {
         if (_source is not { Wal: { } sent } source || Wal is not { } own) return;
         var end = Math.Min(own.End + elapsedMs * Speed, sent.End - (source.IsPrimary ? _lag : 0));
-        if (end > own.End && !Has(DatabaseFault.CannotFlush)) Wal = own = sent.UpTo(end);
+        if (end > own.End && !Has(DatabaseFault.CannotFlush))
+        {
+            own = sent.UpTo(end);
+            Wal = own;
+        }
         Link.OnStreamed();
         _hasTriedBackup = false;
         _hasFetchFailed = false;
@@ -367,11 +379,13 @@ internal sealed class SimServer(
         var before = _source;
         _source = null;
         _deceived = null;
+        // A server cannot follow another database. A copy without data can use any source.
         if (source?.Wal?.Timeline.System != (Wal ?? source?.Wal)?.Timeline.System) source = null;
         if (Link.IsCheckDue) Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.Keeps(Wal)) : null);
-        if (IsRepairing) ProceedWithJob(source);
         // The server starts a WAL receiver only when replay has run out of WAL.
-        else if (source is not null && Link.MayConnect && (!IsReplaying || before == source)) Connect(source);
+        var mayReceive = !IsReplaying || before == source;
+        if (IsRepairing) ProceedWithJob(source);
+        else if (source is not null && Link.MayConnect && mayReceive) Connect(source);
     }
 
     private SimWal Lead(SimWal wal, SyncRule rule)
@@ -427,9 +441,16 @@ internal sealed class SimServer(
     private void ProceedWithJob(SimServer? source)
     {
         if (source is not null && Now < _jobEndsAtMs) return;
-        if (_shown.Job == CopyJob.Fetch) EndFetch(source?.Wal);
-        else if (source?.Wal is { } wal && ((_shown.Job == CopyJob.Copy && !_isFromBackup) || random.Below(8) != 7))
-            Fill(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
+        if (_shown.Job == CopyJob.Fetch)
+        {
+            EndFetch(source?.Wal);
+        }
+        else if (source?.Wal is { } wal)
+        {
+            var isDirectCopy = _shown.Job == CopyJob.Copy && !_isFromBackup;
+            var succeeds = isDirectCopy || random.Below(8) != 7;
+            if (succeeds) Fill(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
+        }
         Detach();
     }
 

@@ -11,6 +11,8 @@ namespace Ocf.Sim;
 internal sealed class SimService(World world, SimNode node, Resource resource) : IWorldPart
 {
     private readonly int _incarnation = node.IncarnationCount;
+
+    // The id of the last agent call that left the process running; zero if there is none.
     private long _call;
     private bool _beats;
 
@@ -41,6 +43,7 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
         _call = 0;
     }
 
+    /// <summary>Sends a heartbeat and schedules the next one, as long as the process and the daemon run.</summary>
     public void Happen(in Occurrence occurrence)
     {
         _beats = _incarnation == node.IncarnationCount && world.Truth.IsActive(resource.Index, node.Id);

@@ -13,6 +13,8 @@ internal sealed class SimSpace(World world, SimNode node, RandomSource random) :
     private const long Bytes = 16L << 30;
     private const long Inodes = 1 << 20;
     private const long Half = DiskMeasured.ReserveBytes / 2;
+
+    // The codes of this part's occurrences.
     private const int HalfSpent = 0;
     private const int Measure = 1;
 
@@ -31,7 +33,12 @@ internal sealed class SimSpace(World world, SimNode node, RandomSource random) :
     public void Set(DiskFaultKind how, SpanDistribution takes)
     {
         var before = Measured;
-        _free = how == DiskFaultKind.NoSpace ? 0 : how == DiskFaultKind.LowSpace ? Bytes / 20 : Bytes / 2;
+        _free = how switch
+        {
+            DiskFaultKind.NoSpace => 0,
+            DiskFaultKind.LowSpace => Bytes / 20,
+            _ => Bytes / 2,
+        };
         _lacksInodes = how == DiskFaultKind.NoInodes;
         _fault++;
         if (_free > 0 && !_lacksInodes) _reserve = DiskMeasured.ReserveBytes;

@@ -42,8 +42,9 @@ internal sealed class SimWire(World world, string name)
         do
         {
             var size = Math.Min(left, MaxPayloadBytes) + Overhead;
-            if (quality.Bandwidth > 0 && !Enqueue(size, quality, now)) fate = WireFate.Lost;
-            else if (quality.DropLarger > 0 && size > quality.DropLarger) fate = WireFate.Lost;
+            var isQueueFull = quality.Bandwidth > 0 && !Enqueue(size, quality, now);
+            var isTooLarge = quality.DropLarger > 0 && size > quality.DropLarger;
+            if (isQueueFull || isTooLarge) fate = WireFate.Lost;
             else if (fate == WireFate.Arrives && Own().Happens(quality.Corrupt)) fate = WireFate.Corrupted;
             left -= MaxPayloadBytes;
         }

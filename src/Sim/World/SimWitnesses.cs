@@ -38,11 +38,17 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 
     public RandomSource RandomSource => _random ??= new RandomSource(world.Choices, "witness", "all");
 
-    public SimArbiter Arbiter(string host) =>
-        _arbiters.TryGetValue(host, out var arbiter) ? arbiter : _arbiters[host] = new SimArbiter(world, host);
+    public SimArbiter Arbiter(string host)
+    {
+        if (!_arbiters.ContainsKey(host)) _arbiters[host] = new SimArbiter(world, host);
+        return _arbiters[host];
+    }
 
-    public SimQuorumDisk Disk(string path) =>
-        _disks.TryGetValue(path, out var disk) ? disk : _disks[path] = new SimQuorumDisk(world, path);
+    public SimQuorumDisk Disk(string path)
+    {
+        if (!_disks.ContainsKey(path)) _disks[path] = new SimQuorumDisk(world, path);
+        return _disks[path];
+    }
 
     /// <summary>
     /// Returns a new witness identity. Real identities are random. These are even, because a disk's tag is its identity
@@ -114,6 +120,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// <summary>Holds a request back, and retries it the next time that a fault ends.</summary>
     public void Hang(Action retry) => _hanging.Add(retry);
 
+    /// <summary>Records the newest vote in a ledger that a witness has stored. The vote is stolen if a clone has got it while its original is active.</summary>
     public void OnWritten(string name, GrantLedger ledger)
     {
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;

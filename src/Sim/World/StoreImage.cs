@@ -47,7 +47,8 @@ internal sealed class StoreImage
 
     public void Append(in StoreChange change)
     {
-        Add(new Slot(change, ++_last));
+        _last++;
+        Add(new Slot(change, _last));
         _written.Apply(change);
         if (_written.IsOutgrownBy(_snapshotBytes + JournalBytes)) Fold();
     }
@@ -60,7 +61,7 @@ internal sealed class StoreImage
     }
 
     /// <summary>
-    /// Appends a change as a misdirected write: it overwrites the earlier journal position <c>at</c>, and its own
+    /// Appends a change as a misdirected write: it overwrites the given earlier journal position, and its own
     /// position stays empty. A negative position means the header.
     /// </summary>
     public void AppendMisplaced(in StoreChange change, int at)

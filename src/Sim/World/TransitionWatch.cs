@@ -17,6 +17,8 @@ namespace Ocf.Sim;
 internal sealed class TransitionWatch(World world)
 {
     private readonly NodeSet[] _nodes = new NodeSet[Transition.All.Count];
+
+    // One bit for each kind of transition that a condition has asked for since that kind last occurred.
     private int _asked;
 
     public NodeSet NodesAt(Transition transition)

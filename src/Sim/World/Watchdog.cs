@@ -13,6 +13,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 {
+    // The codes of this part's occurrences. Code 0 is the expiry of the timer.
     private const int Boots = 1;
     private const int Returns = 2;
 
@@ -30,6 +31,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     public NodeId? Owner => node.Id;
 
+    /// <summary>Handles a driver call. The actions are named for the machine's fate: <c>KeepOn</c> feeds the watchdog, <c>On</c> stops it, and <c>Off</c> makes it reset the machine after a second.</summary>
     public void Do(int component, PowerCall call)
     {
         if (call.Action == PowerAction.KeepOn && _calls.Count > 0)
@@ -135,5 +137,10 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     private void Reply(int component, PowerReply reply) => node.Schedule(delay: 0, NodeInput.Reply, component, reply);
 
-    private void Feed() => world.Simulation.Schedule(_timeout, new Occurrence(this, Code: 0, Number: ++_number));
+    /// <summary>Restarts the timer, which makes the previous expiry stale.</summary>
+    private void Feed()
+    {
+        _number++;
+        world.Simulation.Schedule(_timeout, new Occurrence(this, Code: 0, Number: _number));
+    }
 }

@@ -10,6 +10,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class Watcher(World world)
 {
+    // By fencing target: the device and the requester of the last attempt.
     private readonly int[] _lastDevice = new int[world.Configuration.Nodes.Count];
     private readonly NodeId?[] _lastAsker = new NodeId?[world.Configuration.Nodes.Count];
 
@@ -23,9 +24,8 @@ internal sealed class Watcher(World world)
             return;
         }
 
-        Coverage.Count(view.Nodes == world.Configuration.MemberNodes ? MembershipProbes.ViewOfAll
-            : view.Members.Count == 1 ? MembershipProbes.ViewOfOne
-            : MembershipProbes.ViewOfMany);
+        var partialView = view.Members.Count == 1 ? MembershipProbes.ViewOfOne : MembershipProbes.ViewOfMany;
+        Coverage.Count(view.Nodes == world.Configuration.MemberNodes ? MembershipProbes.ViewOfAll : partialView);
         if (before?.Nodes == view.Nodes) Coverage.Count(MembershipProbes.ViewOfSameMembers);
         if (!quorate) Coverage.Count(wasQuorate ? QuorumProbes.Lost : QuorumProbes.None);
         else if (!wasQuorate) Coverage.Count(QuorumProbes.Gained);

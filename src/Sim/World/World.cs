@@ -172,10 +172,11 @@ internal sealed class World : IHostObserver
     /// <summary>
     /// Returns the index in <c>Configuration</c> of a resource that may come from another revision of the cluster file.
     /// </summary>
-    public int IndexOf(Resource resource) =>
-        Configuration.FindResource(resource.Id, resource.Index) is >= 0 and var index
-        ? index
-        : IndexOf(resource.Id);
+    public int IndexOf(Resource resource)
+    {
+        var index = Configuration.FindResource(resource.Id, resource.Index);
+        return index >= 0 ? index : IndexOf(resource.Id);
+    }
 
     public int IndexOf(string resource) => Configuration.FindResource(Aliases.Original(resource, Configuration));
 
@@ -254,8 +255,11 @@ internal sealed class World : IHostObserver
             Nodes[node.Index].RestartDaemon(over.Why, (over as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
-        if (raised is NodeDeparted or LeftCluster && ((raised as NodeDeparted)?.Node ?? node) is var gone)
+        if (raised is NodeDeparted or LeftCluster)
+        {
+            var gone = (raised as NodeDeparted)?.Node ?? node;
             Exemptions.Quorums.HasLeftWithDeleted |= Truth.Copies.HasDeleted(Nodes[gone.Index].Program.File, gone);
+        }
         Transitions.Note(node, raised);
         Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.Raised(node, raised);

@@ -274,10 +274,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             : ActiveOn(resource).Where(node => FileOn(node).FindResource(Aliases.In(FileOn(node), id)) < 0);
     }
 
-    public bool IsChanging(int group, NodeId coordinator) =>
-        world.Nodes[coordinator.Index].Stack is { Context.Configuration: var file } stack
-        && file.FindGroup(Aliases.GroupIn(file, Cluster.Groups[group].Id)) is >= 0 and var known
-        && stack.Of<IManager>().IsChanging(known);
+    public bool IsChanging(int group, NodeId coordinator)
+    {
+        if (world.Nodes[coordinator.Index].Stack is not { Context.Configuration: var file } stack) return false;
+        var indexInFile = file.FindGroup(Aliases.GroupIn(file, Cluster.Groups[group].Id));
+        return indexInFile >= 0 && stack.Of<IManager>().IsChanging(indexInFile);
+    }
 
     public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Program.File.Agreed.Number;
 

@@ -24,7 +24,8 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<Barr
         switch (what)
         {
             case EnterBarrier { Arrival.Text: var text }:
-                _entered.Add((client.Id, client.Text = text));
+                client.Text = text;
+                _entered.Add((client.Id, text));
                 return null;
             case BarrierTold { Outcome: BarrierOutcome.Joined } response:
                 client.Id = response.Party;
@@ -33,6 +34,7 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<Barr
             case BarrierTold response:
                 var arrival = (client.Id, client.Text ?? "");
                 client.Text = null;
+                // Agrees records the first value for a key, and returns whether a later value equals it.
                 if (response.Outcome == BarrierOutcome.Withdrawn)
                     return Agrees(_counted, arrival, 0UL) ? null : "has withdrawn, and others have passed with it";
                 if (!Agrees(_ends, (response.Barrier, response.Generation), response with { Party = 0 }))

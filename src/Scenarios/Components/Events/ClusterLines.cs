@@ -53,13 +53,15 @@ internal sealed class ClusterLines(ITruth truth)
             : null;
     }
 
+    /// <summary>Whether two reports of an event are equal. One may lack the name of a publisher that has been removed.</summary>
     private bool AreSame(EventTold one, EventTold other) => one == other
         || ((one with { Node = "" } == other || other with { Node = "" } == one)
             && RemovedPublisherExemption.Excuses(truth, one.Node + other.Node));
 
     private string? Judge(string topic, EventTold published)
     {
-        if (!_events.TryAdd((topic, published.Number), published))
+        var isNew = _events.TryAdd((topic, published.Number), published);
+        if (!isNew)
             return AreSame(_events[(topic, published.Number)], published)
                 ? null
                 : $"is told another event {published.Number} of '{topic}' than others are";

@@ -11,6 +11,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder.User>(truth)
 {
+    // The first three tables are keyed by the event's text.
     private readonly Dictionary<string, PublishEvent> _published = [];
     private readonly Dictionary<string, ulong> _numbers = [];
     private readonly Dictionary<string, ulong> _ids = [];
@@ -56,11 +57,16 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         }
     }
 
-    private string? Place(string topic, ulong number, string text) =>
-        !_published.ContainsKey(text) ? $"is told '{text}', which no client has published"
-        : !Agrees(_numbers, text, number) ? $"is told that '{text}' is event {number}, and it is {_numbers[text]} too"
-        : !Agrees(_texts, (topic, number), text) ? $"is told another event {number} of '{topic}' than others are"
-        : null;
+    private string? Place(string topic, ulong number, string text)
+    {
+        if (!_published.ContainsKey(text)) return $"is told '{text}', which no client has published";
+        // Agrees records the first value for a key, and returns whether a later value equals it.
+        if (!Agrees(_numbers, text, number))
+            return $"is told that '{text}' is event {number}, and it is {_numbers[text]} too";
+        if (!Agrees(_texts, (topic, number), text))
+            return $"is told another event {number} of '{topic}' than others are";
+        return null;
+    }
 
     private string? JudgeOrder(User client, EventsTold response)
     {
@@ -81,13 +87,18 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
         for (var number = read.After + 1; number <= response.Last; number++)
         {
             var isReported = next < response.Events.Count && response.Events[next].Number == number;
-            if (isReported && Place(read.Topic, number, response.Events[next++].Text) is { } wrong) return wrong;
+            if (isReported)
+            {
+                if (Place(read.Topic, number, response.Events[next].Text) is { } wrong) return wrong;
+                next++;
+            }
             var known = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
             var isWanted = read.Subjects is [] || (known is not null && read.Subjects.Contains(known.Subject));
             if (isReported && !isWanted) return $"is told event {number} of '{read.Topic}' against its filter";
             if (isReported || !isWanted) continue;
             var isKept = known is { Retention: null } && _published.Count <= Topics.MaxEvents;
-            if (isKept || ++skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
+            skipped++;
+            if (isKept || skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
         }
 
         return next < response.Events.Count

@@ -84,6 +84,7 @@ internal static class FencingFeatures
 
     public static IReadOnlyList<Feature> All { get; } =
     [
+        // The kinds of fencing exclude each other.
         .. Kinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. Kinds.Select(each => each.Name)] }),
         Feature.Property("priority-fencing-delay", 12, "10s"),
         Feature.Property("fence-loop-window", 16, "0s", "10s"),

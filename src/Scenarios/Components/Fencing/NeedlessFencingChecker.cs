@@ -15,10 +15,16 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 {
+    // By requester: the targets that were reported off to it, those that it is fencing again nevertheless, and those
+    // for which that one allowed repetition has been answered.
     private readonly NodeSet[] _heardOff = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeated = new NodeSet[truth.Cluster.Nodes.Count];
+
+    // By requester: the incarnation to which the sets above belong.
     private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
+
+    // By target: the incarnation in which it was last fenced, and by which node.
     private readonly int[] _cutIncarnations = new int[truth.Cluster.Nodes.Count];
     private readonly NodeId[] _cutBy = new NodeId[truth.Cluster.Nodes.Count];
 
@@ -84,10 +90,12 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var decidedAt = DecidedAt(entry);
         if (ShouldHaveLost(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
         if (!truth.HadLasted(truth.WellSince(entry.Target), decidedAt))
-            return !truth.HadLasted(truth.FaultlessSince(entry.Target), decidedAt)
-                || DegradedMemberExemption.ExcusesMinority(truth, entry.Target, decidedAt)
-                    ? null
-                    : $"{by} has {target} fenced, which had no fault, while too few others were running";
+        {
+            // A node without any fault still counts as unwell if too few others run to form a majority with it.
+            var wasFaultless = truth.HadLasted(truth.FaultlessSince(entry.Target), decidedAt);
+            if (!wasFaultless || DegradedMemberExemption.ExcusesMinority(truth, entry.Target, decidedAt)) return null;
+            return $"{by} has {target} fenced, which had no fault, while too few others were running";
+        }
         if (_lossy.Excuses(entry.Target) || NotAdmittedExemption.ExcusesFencing(truth, _causes.Nodes, entry.Target)
             || DegradedMemberExemption.ExcusesAbsence(truth, entry, decidedAt)) return null;
         return $"{by} has {target} fenced, which is healthy and has good links, and had nothing failed";
@@ -129,10 +137,11 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// Describes a fault that the node can detect itself, and that obliges it to let a healthy peer win; null if it has
     /// none.
     /// </summary>
-    private string? DescribeDefect(NodeId node) =>
-        truth.Unplugged.Contains(node) ? "no carrier"
-        : truth.Starved.Contains(node) ? "a slow processor"
-        : null;
+    private string? DescribeDefect(NodeId node)
+    {
+        if (truth.Unplugged.Contains(node)) return "no carrier";
+        return truth.Starved.Contains(node) ? "a slow processor" : null;
+    }
 
     private bool IsInView(FencingEntry entry) => truth.ViewOf(entry.By)?.Nodes.Contains(entry.Target) == true;
 

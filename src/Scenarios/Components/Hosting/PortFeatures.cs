@@ -86,8 +86,11 @@ internal static class PortFeatures
     {
         var from = DrawNodes(draft);
         foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
-            if (device.TextOf("agent") is Watchdog or Pill == isWatchdog)
+        {
+            var usesWatchdog = device.TextOf("agent") is Watchdog or Pill;
+            if (usesWatchdog == isWatchdog)
                 draft.AddStep($"{when}, fail-device: {{device: {device.TextOf("id")}, from: {from}, how: {how}}}");
+        }
     }
 
     /// <summary>

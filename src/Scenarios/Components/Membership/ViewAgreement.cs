@@ -20,6 +20,8 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
     private const int MaxViews = 10_000;
 
     private readonly Dictionary<(ViewId Id, int Disk), View> _views = [];
+
+    // By node: its last view, and its incarnation, disk and protocol level at that time.
     private readonly ViewId[] _last = new ViewId[truth.Cluster.Nodes.Count];
     private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
@@ -61,9 +63,13 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         _incarnations[node.Index] = incarnation;
         if (JudgeLevel(node, view) is { } offence) return offence;
         for (var i = 0; i < view.Members.Count; i++)
-            if (view.Members[i] is var member && view.LastLifeOf(member.Node) < member.Incarnation)
+        {
+            // LastLifeOf is the latest incarnation of that node on which the members have agreed.
+            var member = view.Members[i];
+            if (view.LastLifeOf(member.Node) < member.Incarnation)
                 return $"{name} installs {view} with an incarnation of {truth.Cluster.NameOf(member.Node)} "
                     + "that none agreed to";
+        }
 
         var id = (view.Id, DiskOf(view.Id.Founder, view));
         if (!_views.TryGetValue(id, out var known))

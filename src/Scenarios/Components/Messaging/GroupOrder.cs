@@ -12,6 +12,8 @@ namespace Ocf.Scenarios;
 internal sealed class GroupOrder(IExactTruth truth) : IChecker
 {
     private readonly GroupJudge _judge = new();
+
+    // By node: the name of its current incarnation, by which the judge knows it.
     private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
 
     // By the incarnations of a receiver and a sender: the number of the last delivered message.

@@ -27,19 +27,26 @@ internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
 
     private string? Judge(NodeId node, GroupPrimaryFormed formed)
     {
-        if (!_groups.TryGetValue(formed.Group, out var primaries)) _groups.Add(formed.Group, primaries = []);
+        if (!_groups.TryGetValue(formed.Group, out var primaries))
+        {
+            primaries = [];
+            _groups.Add(formed.Group, primaries);
+        }
+
         var primary = formed.Primary;
         var key = (formed.Group, primary.Number, node);
-        if (primaries.TryGetValue(primary.Number, out var same) && (same != primary || _formed.Contains(key))
-            && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, same.Nodes))
+        var isNumberReused =
+            primaries.TryGetValue(primary.Number, out var same) && (same != primary || _formed.Contains(key));
+        if (isNumberReused && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, same.Nodes))
         {
             foreach (var lost in primaries.Keys.Where(each => each >= primary.Number).ToList()) primaries.Remove(lost);
             _formed.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);
         }
 
-        if (!_formed.Add(key))
-            return $"has a second primary with number {primary.Number} on {truth.Cluster.NameOf(node)}";
-        if (!primaries.TryAdd(primary.Number, primary))
+        var isNewOnNode = _formed.Add(key);
+        if (!isNewOnNode) return $"has a second primary with number {primary.Number} on {truth.Cluster.NameOf(node)}";
+        var isNewInGroup = primaries.TryAdd(primary.Number, primary);
+        if (!isNewInGroup)
             return primaries[primary.Number] == primary
                 ? null
                 : $"has two primaries with number {primary.Number}: {NamesOf(primaries[primary.Number])} and "

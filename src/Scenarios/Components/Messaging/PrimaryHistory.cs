@@ -23,8 +23,10 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     {
         var hasChanged = truth.NewlyInstalled.Count > 0;
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)
-            if (truth.NewlyInstalled[i].View is var view && view.Newcomers != view.Nodes)
-                _newcomers |= view.Newcomers;
+        {
+            var view = truth.NewlyInstalled[i].View;
+            if (view.Newcomers != view.Nodes) _newcomers |= view.Newcomers;
+        }
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             var (node, raised) = truth.NewlyRaised[i];
@@ -41,13 +43,20 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// Returns true if the members on these nodes must have quorum, false if they must not, and null if either is
     /// correct.
     /// </summary>
-    public bool? MayAct(string group, NodeSet nodes) => MustForm(group, nodes) ? true
-        : _last.TryGetValue(group, out var last) && nodes.Contains(last.Nodes) ? null
-        : false;
+    public bool? MayAct(string group, NodeSet nodes)
+    {
+        if (MustForm(group, nodes)) return true;
+        var containsLastPrimary = _last.TryGetValue(group, out var last) && nodes.Contains(last.Nodes);
+        return containsLastPrimary ? null : false;
+    }
 
     private void Record(GroupPrimaryTried tried)
     {
-        if (!_tried.TryGetValue(tried.Group, out var all)) _tried.Add(tried.Group, all = []);
+        if (!_tried.TryGetValue(tried.Group, out var all))
+        {
+            all = [];
+            _tried.Add(tried.Group, all);
+        }
         if (!all.Contains(tried.Primary)) all.Add(tried.Primary);
     }
 
@@ -76,6 +85,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         }
 
         var voters = truth.Cluster.MemberNodes;
+        // If no primary is known, the first one needs a majority of the configured nodes.
         if (known == 0 && !(hasSameNodes && IsMajority(nodes == voters ? nodes : intact, voters))) return false;
         return (_tried.GetValueOrDefault(group) ?? [])
             .TrueForAll(tried => tried.Number < known || IsMajority(intact | remembering, tried.Nodes));

@@ -49,13 +49,15 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
     /// <returns>False if it changes neither the members nor their quorum.</returns>
     private bool Apply(NodeId node, ProgramTalked talked)
     {
+        // A null message means that the client has ended.
         if (talked.What is null) return _members.Remove(talked.Program);
         if (talked.What is JoinGroup { IsMember: true } join) _members[talked.Program] = new Member(node, join);
         if (talked.What is not (GroupChanged or GroupQuorumTold)) return false;
         if (!_members.TryGetValue(talked.Program, out var member)) return false;
         if (talked.What is GroupQuorumTold response) member.ReportedQuorum = response.IsQuorate;
         else if (member.IsIn) return false;
-        return member.IsIn = true;
+        member.IsIn = true;
+        return true;
     }
 
     private IEnumerable<Difference> FindDifferences()
@@ -132,7 +134,12 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         + $"has members "
         + $"on {truth.Cluster.NamesOf(difference.Nodes)}";
 
-    private static string Words(bool? isQuorate) => isQuorate is { } known ? known ? "yes" : "no" : "nothing";
+    private static string Words(bool? isQuorate) => isQuorate switch
+    {
+        true => "yes",
+        false => "no",
+        null => "nothing",
+    };
 
     private sealed class Member(NodeId node, JoinGroup join)
     {
@@ -149,6 +156,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     /// <summary>A member whose quorum state differs from the expected one.</summary>
     /// <param name="Nodes">The nodes of the view that have members of the group.</param>
+    /// <param name="OpenRule">The group's rule, if it allows either answer and all members were told "no"; else null.</param>
     private sealed record Difference(Member Member, View View, NodeSet Nodes, bool? Due, GroupQuorumRule? OpenRule)
     {
         /// <summary>Since when the view has had no fault; null while a fault may explain the difference.</summary>

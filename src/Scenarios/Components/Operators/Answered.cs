@@ -16,6 +16,7 @@ internal sealed class Answered(ITruth truth) : IChecker
     /// <summary>By command key: the last view in which the command was executed or confirmed.</summary>
     private readonly Dictionary<string, ulong> _orders = [];
 
+    // The keys of the commands that were executed, but not yet reported as done.
     private readonly List<string> _unconfirmed = [];
 
     private VacantEntries? _entries;
@@ -44,6 +45,7 @@ internal sealed class Answered(ITruth truth) : IChecker
         NoteConfirmed(exact);
         for (var i = 0; i < exact.NewlyRaised.Count; i++)
         {
+            // OrderTaken reports that a coordinator executes a command. Once is the command's key.
             if (exact.NewlyRaised[i].Raised is not OrderTaken taken) continue;
             var isLeftBehind = taken.Epoch < _orders.GetValueOrDefault(taken.Once);
             if (exact.OrdersDone.Contains(taken.Once) && !MayRepeat(exact.NewlyRaised[i].Node, isLeftBehind))
@@ -55,11 +57,14 @@ internal sealed class Answered(ITruth truth) : IChecker
         return null;
     }
 
-    private bool MayRepeat(NodeId coordinator, bool isLeftBehind) => isLeftBehind
-        ? StaleDecisionExemption.ExcusesEarlierView(truth, isInEarlierView: true)
-        : ReplicatedStateLostExemption.Excuses(truth) || (truth.Quorate(coordinator)
+    private bool MayRepeat(NodeId coordinator, bool isLeftBehind)
+    {
+        if (isLeftBehind) return StaleDecisionExemption.ExcusesEarlierView(truth, isInEarlierView: true);
+        if (ReplicatedStateLostExemption.Excuses(truth)) return true;
+        return truth.Quorate(coordinator)
             ? UnfencedPairExemption.ExcusesRepetition(truth, coordinator)
-            : QuorumIgnoredExemption.Excuses(truth));
+            : QuorumIgnoredExemption.Excuses(truth);
+    }
 
     /// <summary>
     /// Records the view in which each command was confirmed. A view may adopt a command from a member's log and confirm

@@ -55,6 +55,7 @@ internal static class OperatorFeatures
         draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {down}, join-timeout: 60s}}");
     }
 
+    /// <summary>Adds a step that starts a procedure. Its client then waits, cancels the procedure or dies.</summary>
     private static void AddProcedure(Draft draft, string step)
     {
         var second = draft.OneOf("2", "3", "6", "14");
@@ -70,7 +71,9 @@ internal static class OperatorFeatures
     /// </summary>
     private static void RemoveNode(Draft draft)
     {
-        var node = draft.OneOf(draft.Nodes.AsSpan(draft.Members.Length == 2 && !draft.IsPair ? 2 : 1));
+        // Never remove the first member. Two members that are not configured as a pair both stay.
+        var firstRemovable = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
+        var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovable));
         if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")
         {
             AddProcedure(draft, $"for: 5s..20s, remove-node: {node}");

@@ -18,15 +18,18 @@ internal sealed class VacantEntries(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
-            var key = what is HoldPermit permit ? HeldKeys.KeyOf(permit)
-                : what is HoldEntry { IsExclusive: true } hold ? hold.Key
-                : null;
+            var key = what switch
+            {
+                HoldPermit permit => HeldKeys.KeyOf(permit),
+                HoldEntry { IsExclusive: true } hold => hold.Key,
+                _ => null,
+            };
             if (key is not null)
             {
                 _candidates[client] = (node, key);
                 IsExercised = true;
             }
-            else if (what is null) _candidates.Remove(client);
+            else if (what is null) _candidates.Remove(client); // The client has ended.
         }
     }
 

@@ -33,9 +33,15 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
-            if (what is null) _clients.Remove(client);
-            else if (!_clients.ContainsKey(client) && Begin(what) is { } known) _clients.Add(client, (node, known));
-            if (what is null || !_clients.TryGetValue(client, out var seen)) continue;
+            if (what is null)
+            {
+                // The client has ended.
+                _clients.Remove(client);
+                continue;
+            }
+
+            if (!_clients.ContainsKey(client) && Begin(what) is { } known) _clients.Add(client, (node, known));
+            if (!_clients.TryGetValue(client, out var seen)) continue;
             IsExercised = true;
             if (Judge(seen.Known, what) is { } wrong) return $"a client on {truth.Cluster.NameOf(node)} {wrong}";
         }

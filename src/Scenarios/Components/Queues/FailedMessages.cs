@@ -16,6 +16,7 @@ internal sealed class FailedMessages
     private readonly HashSet<ulong> _failed = [];
     private readonly HashSet<ulong> _mayBeRemoved = [];
 
+    /// <summary>Whether the message must still be delivered.</summary>
     public bool IsOwed(ulong number) => !_failed.Contains(number) && !_mayBeRemoved.Contains(number);
 
     public void OnPut(PutWithLimit put) => _limits[put.Text] = (ulong)put.Attempts;
@@ -34,8 +35,14 @@ internal sealed class FailedMessages
 
     public string? OnDone(EditQueue edit, ulong revision)
     {
-        if (edit.Retries) _failed.Remove(edit.Number);
-        return edit.Retries || _removedAt.TryAdd(edit.Number, revision) ? null : $"removes message {edit.Number} again";
+        if (edit.Retries)
+        {
+            _failed.Remove(edit.Number);
+            return null;
+        }
+
+        var isFirstRemoval = _removedAt.TryAdd(edit.Number, revision);
+        return isFirstRemoval ? null : $"removes message {edit.Number} again";
     }
 
     public string? Judge(QueuedMessage message)
@@ -45,7 +52,8 @@ internal sealed class FailedMessages
         if (_unlimited.Contains(text)) return null;
         // The limit of a plain put is not checked, because it holds only at protocol level 4.
         var hasLimit = _limits.TryGetValue(text, out var limit);
-        if (hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.FirstAttempts) _failed.Add(number);
+        var mayBeLastAttempt = hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.FirstAttempts;
+        if (mayBeLastAttempt) _failed.Add(number);
         return hasLimit && attempt > limit * (1 + _retries.GetValueOrDefault(number))
             ? $"gets attempt {attempt} at message {number}, whose limit is {limit}"
             : null;
@@ -59,8 +67,10 @@ internal sealed class FailedMessages
             {
                 // A message without a limit is still due for delivery even if marked as failed, because it is still
                 // retried.
-                if (hasFailed ? attempts < QueuedEntry.FirstAttempts
-                    : attempts > QueuedEntry.FirstAttempts && !_retries.ContainsKey(number))
+                var isWronglyMarked = hasFailed
+                    ? attempts < QueuedEntry.FirstAttempts
+                    : attempts > QueuedEntry.FirstAttempts && !_retries.ContainsKey(number);
+                if (isWronglyMarked)
                     return $"lists message {number} as {(hasFailed ? "" : "not ")}failed after {attempts} attempts";
                 continue;
             }

@@ -98,9 +98,11 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
 
     private string? Judge(User client, QueuedMessage message)
     {
-        var (number, text, _, attempt, _) = client.Has = message;
+        client.Has = message;
+        var (number, text, _, attempt, _) = message;
         if (_queues.GetValueOrDefault(text) != client.Queue) return $"gets '{text}', which was not put into its queue";
-        if (!_given.Add((number, attempt))) return $"gets message {number}, and another worker does too";
+        var isFirstDelivery = _given.Add((number, attempt));
+        if (!isFirstDelivery) return $"gets message {number}, and another worker does too";
         // A slow node may deliver an earlier attempt late.
         if (attempt < _lastAttempts.GetValueOrDefault(number)) return Place(text, number);
         _lastAttempts[number] = attempt;

@@ -14,6 +14,7 @@ internal sealed class QuorumSuccession(ITruth truth)
 {
     private const int MaxViews = 10_000;
 
+    // The quorate views in order of id, and for each the number of recoveries and restores that came before it.
     private readonly List<View> _views = [];
     private readonly Dictionary<ViewId, int> _revivalsBefore = [];
     private readonly View?[] _last = new View?[truth.Cluster.Nodes.Count];
@@ -112,20 +113,28 @@ internal sealed class QuorumSuccession(ITruth truth)
             : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
     }
 
+    /// <summary>Whether a rule of this file gives quorum to the view at that index. A lead is positive for a majority of the votes, and zero for a tie.</summary>
     private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)
     {
         var view = _views[place];
         var rules = file.Quorum;
         var lead = MostVotes.Weigh(view.Nodes, file);
         if (lead > 0 || rules.TwoNode) return true;
-        if (rules.LastManStanding is null
-            && MostVotes.PlugInLead(view.Nodes, file.MemberNodes, file) is not 0 and var answer)
-            return answer > 0;
+        if (rules.LastManStanding is null)
+        {
+            var plugInLead = MostVotes.PlugInLead(view.Nodes, file.MemberNodes, file);
+            if (plugInLead != 0) return plugInLead > 0;
+        }
         var isHeir = History.Winners?.Handovers.Favour(view, file) == true;
         if (rules.Witness is not null)
-            return (lead == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms })
-                && (isHeir || (place > 0 && view.Nodes.Contains(_views[place - 1].Nodes)) || witness.Grants.Exists(
-                    grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed));
+        {
+            var witnessDecides = lead == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms };
+            if (!witnessDecides) return false;
+            var containsPreviousView = place > 0 && view.Nodes.Contains(_views[place - 1].Nodes);
+            if (isHeir || containsPreviousView) return true;
+            return witness.Grants.Exists(
+                grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed);
+        }
 
         // The most favourable electorate possible is the members of an earlier view plus the current members.
         var earlier = _views.Take(place).Select(each => each.Nodes).Append(file.MemberNodes).ToList();

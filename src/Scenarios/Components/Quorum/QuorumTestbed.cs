@@ -13,8 +13,12 @@ public static class QuorumTestbed
         FailureKind.Safety,
         "at most one partition has quorum",
         "Two partitions took decisions at once. Look at the votes that each side counted.",
-        static truth => truth is IServiceTruth exact ? new OnePrimary(exact)
-            : truth.Cluster.Quorum.TwoNode ? null : new ReportedQuorum(truth))
+        static truth => truth switch
+        {
+            IServiceTruth exact => new OnePrimary(exact),
+            { Cluster.Quorum.TwoNode: true } => null,
+            _ => new ReportedQuorum(truth),
+        })
     {
         Exemptions =
         [

@@ -146,8 +146,8 @@ internal static class RuleFeatures
         var half = Halves(draft).First;
         draft.AddStep(
             "at: 140s, " + draft.OneOf(Split(draft, half), $"power-off: {ListOf(half)}", $"unplug: {ListOf(half)}"));
-        if (draft.OneOf("", "", "down", "crash-on-write") is not "" and var how)
-            draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {how}}}");
+        var witnessFault = draft.OneOf("", "", "down", "crash-on-write");
+        if (witnessFault != "") draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {witnessFault}}}");
     }
 
     /// <summary>
@@ -208,7 +208,8 @@ internal static class RuleFeatures
     {
         var nodes = Shuffled(draft);
         var gap = draft.OneOf("slow", "slow", "fast") == "slow" ? 20 : 3;
-        var lost = nodes[..^(nodes.Length > 2 && draft.OneOf("one", "two") == "two" ? 2 : 1)];
+        var survivorCount = nodes.Length > 2 && draft.OneOf("one", "two") == "two" ? 2 : 1;
+        var lost = nodes[..^survivorCount];
         foreach (var (i, node) in lost.Index())
             draft.AddStep($"at: {140 + i * gap}s, {draft.OneOf("power-off", "kill", "leave")}: {node}");
         if (draft.OneOf("stay", "stay", "return") == "stay") return;

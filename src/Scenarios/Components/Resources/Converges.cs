@@ -117,6 +117,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindOutdated(ResourceGroup group, NodeSet core, RecoveryDoubts doubts)
     {
         var nodes = core - truth.InMaintenance;
+        // Demand runs a check on these nodes, and tolerates a violation that the given doubts explain.
         var outdated = doubts.Demand(
             nodes, doubts.AboutStops(group, nodes), left => FindOutdated(group, left, core.Lowest));
         if (outdated is not null) return outdated;
@@ -130,20 +131,23 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         return group.Members.Select(Find).FirstOrDefault(found => found is not null);
 
-        string? Find(Resource member) =>
-            (truth.OrphanedOn(member.Index) & left) is { IsEmpty: false } orphaned
-                ? $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}"
-            : truth.IsWanted(group.Index) && (truth.OutdatedOn(member.Index) & left) is { IsEmpty: false } outdated
-                ? $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}"
-            : truth.IsWanted(group.Index) && !member.Started && truth.ActiveOn(member.Index).Overlaps(left)
-                ? $"{member.Id} runs, although its target-role is Stopped"
-            : truth.IsWanted(group.Index) && group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(left)
-                ? $"{member.Id} is promoted, although its target-role is Unpromoted"
-            : truth.IsWanted(group.Index) && group.IsScoped && truth.ViewOf(viewer) is { } view
-                && truth.ActiveOn(member.Index)
-                    .Overlaps(left - ZoneVotes.Admitted(group, view.Nodes, isQuorate: true, truth.Cluster))
+        string? Find(Resource member)
+        {
+            var orphaned = truth.OrphanedOn(member.Index) & left;
+            if (!orphaned.IsEmpty) return $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}";
+            if (!truth.IsWanted(group.Index)) return null;
+            var outdated = truth.OutdatedOn(member.Index) & left;
+            if (!outdated.IsEmpty) return $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}";
+            if (!member.Started && truth.ActiveOn(member.Index).Overlaps(left))
+                return $"{member.Id} runs, although its target-role is Stopped";
+            if (group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(left))
+                return $"{member.Id} is promoted, although its target-role is Unpromoted";
+            if (!group.IsScoped || truth.ViewOf(viewer) is not { } view) return null;
+            var notAdmitted = left - ZoneVotes.Admitted(group, view.Nodes, isQuorate: true, truth.Cluster);
+            return truth.ActiveOn(member.Index).Overlaps(notAdmitted)
                 ? $"{member.Id} runs outside the zone {group.QuorumScope}, or without its quorum"
-            : null;
+                : null;
+        }
     }
 
     private string? FindIdle(ResourceGroup group, RunnableNodes runnable, RecoveryDoubts doubts)

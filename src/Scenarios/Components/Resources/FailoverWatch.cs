@@ -16,6 +16,8 @@ public sealed class FailoverWatch(int nodes, int resources)
 {
     // By node: the members of its quorate views in this incarnation that have not been confirmed off since.
     private readonly NodeSet[] _met = new NodeSet[nodes];
+
+    // By node: its loss until it is confirmed off, and from then on until the resources run again.
     private readonly Loss?[] _losses = new Loss?[nodes];
     private readonly Loss?[] _recoveries = new Loss?[nodes];
     private readonly bool[] _ran = new bool[resources];

@@ -21,6 +21,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>The recently replaced files, the newest one, and those that the nodes run.</summary>
     private IEnumerable<ClusterConfiguration> Files => _previous.Select(each => each.File).Append(_newest)
         .Concat(truth.Nodes.Select(node => truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newest));
 
@@ -84,8 +85,9 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
                 continue;
             var isOnlyOne = _newest.Resources[begun.Resource].CloneOptions is null && first.ActiveOn == here;
             var then = need.Then.In(truth);
-            var users =
-                (then.PresentOn - then.DemotedOnRecord) & (need.IsLocal ? here : isOnlyOne ? truth.Nodes : default);
+            // A local dependency concerns this node. Any other concerns all nodes, if this is the only instance.
+            var remoteScope = isOnlyOne ? truth.Nodes : default;
+            var users = (then.PresentOn - then.DemotedOnRecord) & (need.IsLocal ? here : remoteScope);
             foreach (var node in users)
                 if (!IsExcused(begun, need.Then, node)
                     && !(need.First.IsPromoted && _unseen.ExcusesUnnoticed(first, begun.Node)))
@@ -103,8 +105,9 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     {
         var group = GroupOf(begun.Resource);
         var role = truth.Promotion(begun.Resource);
-        if (begun.Action != AgentAction.Stop || !(truth.DisabledSince(group) < truth.Now) || begun.Order.At == 0
-            || role.StartedOn.Contains(begun.Node)) return null;
+        var wasDisabledEarlier = begun.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
+        // The order's time is zero if the node has begun the action by itself.
+        if (!wasDisabledEarlier || begun.Order.At == 0 || role.StartedOn.Contains(begun.Node)) return null;
         var tied = TiedGroups.Of(group, _newest);
         foreach (var node in role.ActiveOn - role.DemotedOnRecord)
             if (!StaleDecisionExemption.ExcusesOrder(truth, begun.Order) && !_unseen.ExcusesDisturbed(tied)
@@ -116,11 +119,13 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     private string? FindRival(BegunAction begun, InRole own)
     {
         foreach (var (dependent, primary, isTogether) in Demanded(file => file.TiesOn[own.Resource]))
-            if (!isTogether && (dependent == own || primary == own)
-                && (dependent == own ? primary : dependent) is var rival
-                && (rival.In(truth).ActiveOn - rival.In(truth).DemotedOnRecord).Contains(begun.Node)
-                && !IsExcused(begun, rival, begun.Node))
+        {
+            if (isTogether || (dependent != own && primary != own)) continue;
+            var rival = dependent == own ? primary : dependent;
+            var isRivalHere = (rival.In(truth).ActiveOn - rival.In(truth).DemotedOnRecord).Contains(begun.Node);
+            if (isRivalHere && !IsExcused(begun, rival, begun.Node))
                 return $"{rival.NameIn(_newest)} runs there, with which it must not share a node";
+        }
         return null;
     }
 

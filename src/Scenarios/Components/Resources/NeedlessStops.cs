@@ -44,10 +44,7 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = HasLostQuorum(node);
-            if (!truth.HasStorage(node) || (hasLostQuorum && _troubled.InForce.Contains(node))
-                || (!lagging.IsEmpty && MayLoseQuorum(node, healthy - lagging))
-                || (hasLostQuorum && MayLoseQuorum(node, healthy))
-                || (causes.Nodes.StayingBeside(node) is { } staying && MayLoseQuorum(node, staying))) troubled += node;
+            if (HasReasonToStopAll(node, hasLostQuorum, healthy, lagging)) troubled += node;
             else if (hasLostQuorum && _doubts.TryExplain(node, HasRestarted(node), healthy)) inDoubt += node;
         }
 
@@ -57,6 +54,16 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         for (var i = 0; i < truth.ResourceCount; i++)
             if (Check(truth.Cluster.Resources[i]) is { } offence) return offence;
         return null;
+    }
+
+    /// <summary>Whether the node lacks its storage, or has lost or may lose its quorum for a legitimate reason.</summary>
+    private bool HasReasonToStopAll(NodeId node, bool hasLostQuorum, NodeSet healthy, NodeSet lagging)
+    {
+        if (!truth.HasStorage(node)) return true;
+        if (hasLostQuorum && _troubled.InForce.Contains(node)) return true;
+        if (!lagging.IsEmpty && MayLoseQuorum(node, healthy - lagging)) return true;
+        if (hasLostQuorum && MayLoseQuorum(node, healthy)) return true;
+        return causes.Nodes.StayingBeside(node) is { } staying && MayLoseQuorum(node, staying);
     }
 
     private string? Check(Resource resource)
@@ -71,8 +78,11 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         }
 
         for (var i = 0; i < known.Starting.Count; i++)
-            if (known.Starting[i].Node is var node && _trips.EndsOne(resource.Index, node, resource.MaxActive))
-                return $"{resource.Id} has moved from {truth.Cluster.NameOf(node)} and back for one change";
+        {
+            var node = known.Starting[i].Node;
+            var isRoundTrip = _trips.EndsOne(resource.Index, node, resource.MaxActive);
+            if (isRoundTrip) return $"{resource.Id} has moved from {truth.Cluster.NameOf(node)} and back for one change";
+        }
         return null;
     }
 
@@ -84,9 +94,9 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     {
         if (causes.HasReason(group, node)) return true;
         var placers = Placers.Of(truth.Cluster, group);
-        IReadOnlyList<ResourceGroup> others = placers.HasFlag(PlacedBy.Load) ? truth.Cluster.Groups
-            : placers.HasFlag(PlacedBy.OtherResources) ? TiedGroups.Of(group, truth.Cluster)
-            : [];
+        IReadOnlyList<ResourceGroup> others = [];
+        if (placers.HasFlag(PlacedBy.Load)) others = truth.Cluster.Groups;
+        else if (placers.HasFlag(PlacedBy.OtherResources)) others = TiedGroups.Of(group, truth.Cluster);
         if (others.Any(each => each.Index != group.Index && HasHadToMove(each))) return true;
         if (others.Any(IsWaiting) && HasAnythingChanged()) return true;
         var places = others.Aggregate(NodeSet.Of(node), (all, each) => all | causes.Of(each).Places);
@@ -150,8 +160,11 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     private bool MayLoseQuorum(NodeId node, NodeSet healthy)
     {
         var quorums = truth.Exemptions.Quorums;
-        if (quorums.Winners is { } due && due.Survivors.Where(each => !truth.IsLetGo(each)) is var survivors
-            && survivors.Contains(node) && due.Include(survivors)) return IsBeingFenced(node);
+        if (quorums.Winners is { } winners)
+        {
+            var survivors = winners.Survivors.Where(each => !truth.IsLetGo(each));
+            if (survivors.Contains(node) && winners.Include(survivors)) return IsBeingFenced(node);
+        }
         var counted = healthy.Where(each => DiskOf(each) == _countedDisk[each.Index]);
         return !healthy.Contains(node) || !MostVotes.Have(counted, truth.Cluster)
             || quorums.Winners?.Include(counted) == false || IsBeingFenced(node);
