@@ -65,10 +65,12 @@ public sealed class Cluster : ICluster, INodeLink
     internal NodeConnector Node =>
         field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec, Dial));
 
+    /// <summary>The connections that locks and elections share.</summary>
     internal ElectionLines ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(this));
 
     private LeaseTraffic Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this, State));
 
+    /// <summary>The connections that process groups share.</summary>
     private GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
     /// <inheritdoc cref="NumberedMembership.WatchAsync"/>

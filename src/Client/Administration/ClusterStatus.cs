@@ -82,10 +82,15 @@ public sealed record ClusterStatus(
     /// <summary>All members have reported, and no instance is changing.</summary>
     internal bool IsAtRest => IsComplete && !Resources.Any(each => each.Instances.Any(one => one.State.IsChanging()));
 
-    internal string ViewName =>
-        Details.View?.Id is not { } id ? ""
-        : IsOfEarlierRelease ? $"{id.Epoch}"
-        : $"{id.Epoch} by {NameOf(id.Founder)}";
+    /// <summary>The view as it is displayed: its epoch and, if the node reports it, its founder. Empty without a view.</summary>
+    internal string ViewName
+    {
+        get
+        {
+            if (Details.View?.Id is not { } id) return "";
+            return IsOfEarlierRelease ? $"{id.Epoch}" : $"{id.Epoch} by {NameOf(id.Founder)}";
+        }
+    }
 
     /// <summary>The resource with that id.</summary>
     /// <exception cref="KeyNotFoundException">The cluster has no such resource.</exception>
@@ -123,7 +128,8 @@ public sealed record ClusterStatus(
         }
         catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
         {
-            return await GetAsync(link, request.Status, cancellation).ConfigureAwait(false); // An earlier release.
+            // A node of an earlier release does not know this request, so ask for the status alone.
+            return await GetAsync(link, request.Status, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -134,6 +140,7 @@ public sealed record ClusterStatus(
         var (nodes, resources, details) = StatusTold.Join(parts);
         var status = new ClusterStatus(standing.View, standing.IsQuorate, nodes, resources);
         if (details is not null) return status with { Details = details };
+        // Only a node of release 0.1.0 sends no details. They are filled in from its membership.
         if (request.Explain != "") throw RequestRefusedException.ByEarlierRelease();
         try
         {

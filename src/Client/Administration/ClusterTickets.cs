@@ -28,8 +28,8 @@ public sealed class ClusterTickets : IClusterTickets
     /// <summary>Changes a ticket. Completes when a majority of the arbiters has stored the command.</summary>
     public async Task ChangeAsync(ChangeTicket change, CancellationToken cancellation = default)
     {
-        var answer = (await _link.TryCallAsync<OrderAnswered>(change, cancellation).ConfigureAwait(false))?.Parts[0]
-            ?? throw new OutcomeUnknownException(_link.WhyUnanswered);
+        var responses = await _link.TryCallAsync<OrderAnswered>(change, cancellation).ConfigureAwait(false);
+        var answer = responses?.Parts[0] ?? throw new OutcomeUnknownException(_link.WhyUnanswered);
         if (answer.Outcome == OperatorOutcome.Refused) throw new RequestRefusedException(answer.Why);
         if (answer.Outcome != OperatorOutcome.Done) throw new OutcomeUnknownException(answer.Why);
     }

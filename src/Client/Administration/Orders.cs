@@ -148,8 +148,11 @@ public sealed class Orders : IOrders
     /// <summary>Waits until the coordinator has nothing left to do.</summary>
     /// <param name="timeout">At most an hour. After it the outcome is unknown.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    public async Task SettleAsync(TimeSpan timeout, CancellationToken cancellation = default) => Judge(
-        await SendOnceAsync(new AwaitSettled(timeout), timeout, cancellation).ConfigureAwait(false), mayBeDone: true);
+    public async Task SettleAsync(TimeSpan timeout, CancellationToken cancellation = default)
+    {
+        var answer = await SendOnceAsync(new AwaitSettled(timeout), timeout, cancellation).ConfigureAwait(false);
+        Judge(answer, mayBeDone: true);
+    }
 
     /// <summary>
     /// Makes all nodes of this partition leave, and completes when they have. No client can veto this.
@@ -181,6 +184,7 @@ public sealed class Orders : IOrders
         var name = order.Node == "" ? status.Details.Node : order.Node;
         var incarnation =
             status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
+        // Such a node can carry out only an unforced leave, and needs the incarnation (Life) of the node that is to leave.
         return incarnation is > 0 && order is { IsForced: false, Lifetime.Ticks: 0 }
             ? order with { Life = incarnation.Value }
             : throw RequestRefusedException.ByEarlierRelease();
@@ -220,10 +224,12 @@ public sealed class Orders : IOrders
         }
     }
 
+    /// <summary>Sends a command, and retries it until the timeout if the node ends before it answers.</summary>
+    /// <returns>False if the cluster was already in the requested state.</returns>
     private async Task<bool> SendCommandAsync(
         OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
-        // The random key lets the cluster recognise a retry.
+        // The last argument is a random deduplication key (Once), which lets the cluster recognise a retry.
         var order = new OrderGiven(
             action, node ?? "", subject, Patience, IsToBeCarriedOut: true, ClientEnvironment.NewName());
         var began = ClientEnvironment.Timestamp;
@@ -240,8 +246,7 @@ public sealed class Orders : IOrders
                     return order.IsRetry || !answer.WasSoAlready;
                 }
 
-                // During an upgrade the cluster may not accept keys. Then send the command exactly once more, without
-                // one.
+                // During an upgrade the cluster may not accept keys. Then send the command exactly once more, without one. A command without a key cannot be retried, because it might be executed twice.
                 if (answer is not null) order = order with { Once = "" };
                 else if (order.Once == "") break;
                 else order = order with { IsRetry = true }; // The node may have forwarded it before it ended.
@@ -270,10 +275,14 @@ public sealed class Orders : IOrders
         if (connection is null) return null;
         if (order.IsRetry) await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
-        return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as OrderAnswered
-            ?? (connection.IsFrozen ? throw new OutcomeUnknownException(connection.WhyUnanswered) : null);
+        var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+        if (response?.Answer is OrderAnswered answer) return answer;
+        if (connection.IsFrozen) throw new OutcomeUnknownException(connection.WhyUnanswered);
+        return null;
     }
 
+    /// <summary>Throws the exception that matches the answer, unless the command was carried out.</summary>
+    /// <param name="mayBeDone">Whether to report even a refusal as an unknown outcome, as after an earlier attempt.</param>
     private static void Judge(OrderAnswered answer, bool mayBeDone)
     {
         if (answer.Outcome == OperatorOutcome.Done) return;

@@ -16,8 +16,14 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     /// <summary>Empty if the resource is active on no node that has reported.</summary>
     public string Node => active?.Node ?? "";
 
-    public ResourceState State => IsFailed ? ResourceState.Started
-        : active?.State ?? (IsKnownStopped ? ResourceState.Stopped : ResourceState.Unknown);
+    public ResourceState State
+    {
+        get
+        {
+            if (IsFailed) return ResourceState.Started;
+            return active?.State ?? (IsKnownStopped ? ResourceState.Stopped : ResourceState.Unknown);
+        }
+    }
 
     public bool IsFailed => active?.State is ResourceState.Failed or ResourceState.StopFailed;
 

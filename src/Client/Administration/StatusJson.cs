@@ -184,6 +184,7 @@ internal static class StatusJson
         json.WriteEndArray();
     }
 
+    /// <summary>Writes a Unix time in seconds. Zero means that there is none, and writes nothing.</summary>
     private static void WriteTime(Utf8JsonWriter json, string name, long seconds)
     {
         if (seconds != 0) json.WriteString(name, DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime);

@@ -47,6 +47,7 @@ public sealed class AgentContext
     public string this[ResourceParameter parameter] => Find($"OCF_RESKEY_{parameter.Name}") ?? parameter.Default
         ?? throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' is required");
 
+    /// <summary>The change that the current <c>notify</c> action announces.</summary>
     internal static PeerChange Change =>
         new(Meta("notify_type") == "pre", Meta("notify_operation"), NodesOf(Meta("notify_operation")));
 

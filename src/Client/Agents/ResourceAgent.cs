@@ -67,6 +67,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
 
         if (context.Standard is { Major: not 1 } other)
             throw new AgentException(AgentError.NotInstalled, $"the manager follows RA API {other}, and the agent 1.1");
+        // Any action other than monitor exits with 0 on success, which is the value of Running.
         var state = InstanceState.Running;
         if (action == "monitor") state = await MonitorAsync(context).ConfigureAwait(false);
         else if (actions.TryGetValue(action, out var run)) await run(context).ConfigureAwait(false);
@@ -111,6 +112,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
 
     private Task ValidateAllAsync(AgentContext context)
     {
+        // Reading a required parameter throws if it is not set.
         foreach (var parameter in parameters) _ = context[parameter];
         return ValidateAsync(context);
     }

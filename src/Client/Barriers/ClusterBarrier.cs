@@ -71,6 +71,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         return new ClusterBarrier(link, session, name, options);
     }
 
+    /// <summary>Enters the barrier and waits for its final response. Meanwhile, fences the late nodes that the barrier names. Withdraws if the caller cancels, or if fencing is refused.</summary>
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -104,16 +105,19 @@ public sealed class ClusterBarrier : IClusterBarrier
         async Task WithdrawAsync(ulong call)
         {
             await Task.Delay(Timeout.Infinite, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // The deadline is already cancelled if the final response has arrived, so there is nothing to withdraw.
             if (timeout.IsCancellationRequested) return;
             timeout.CancelAfter(WithdrawalTimeout);
             await _session.AskAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), timeout.Token)
                 .ConfigureAwait(false);
         }
 
+        // Returns true if the response only asks for fencing, so that the final response is still to come.
         bool GoesOn(BarrierTold response)
         {
-            if (response.Outcome == BarrierOutcome.Fence) orders.AddRange(response.Nodes.Select(FenceAsync));
-            return response.Outcome == BarrierOutcome.Fence;
+            var isFenceRequest = response.Outcome == BarrierOutcome.Fence;
+            if (isFenceRequest) orders.AddRange(response.Nodes.Select(FenceAsync));
+            return isFenceRequest;
         }
 
         async Task FenceAsync(string node)

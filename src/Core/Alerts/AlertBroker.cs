@@ -25,10 +25,17 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
     private static readonly FindingKind FailedDelivery = new(
         "alert-failed", "cannot deliver alert {alert}: {why}", "fix its agent or recipient, and run 'ocf alert test'");
 
+    // The calls of the clients that wait for the result of a test, by test number. The numbers start at 1.
     private readonly SortedList<ulong, ClientCall> _tests = [];
+
+    // The results in the monitor's last periodic report.
     private IReadOnlyList<AlertResult> _results = [];
+
+    // The open call on which the monitor receives its work, or null if no monitor is connected.
     private ClientCall? _monitor;
     private Instant _reportedAt;
+
+    // Whether the monitor has reported within the timeout. A timer is pending exactly while this is true.
     private bool _isSupervising;
     private ulong _lastTest;
 
@@ -120,7 +127,8 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
             return;
         }
 
-        if (report.Test == 0) _results = report.Results;
+        var isPeriodic = report.Test == 0;
+        if (isPeriodic) _results = report.Results;
         else if (_tests.Remove(report.Test, out var call))
             effects.Answer(call, new AlertsAnswered(Refusal: "", report.Results));
         effects.Answer(report.Call, new AlertsAnswered(Refusal: "", Results: []));
@@ -129,16 +137,19 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
 
     private void OnTest(TestAlert test, Effects effects)
     {
-        var refusal = !Targets.Any(each => test.Id == "" || each.Id == test.Id)
-            ? $"the cluster file has no enabled alert{(test.Id == "" ? "" : $" '{test.Id}'")}"
-            : _tests.Count == MaxTests ? "too many tests are under way; try again" : Obstacle;
+        // An empty id selects all alerts.
+        var hasTarget = Targets.Any(each => test.Id == "" || each.Id == test.Id);
+        var refusal = !hasTarget ? $"the cluster file has no enabled alert{(test.Id == "" ? "" : $" '{test.Id}'")}"
+            : _tests.Count == MaxTests ? "too many tests are under way; try again"
+            : Obstacle;
         if (refusal is not null)
         {
             Refuse(test.Call, refusal, effects);
             return;
         }
 
-        _tests[++_lastTest] = test.Call;
+        _lastTest++;
+        _tests[_lastTest] = test.Call;
         effects.Answer(_monitor.GetValueOrDefault(), new AlertTestOrdered(_lastTest, test.Id), isLast: false);
     }
 
@@ -163,6 +174,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         else AbortTests("the monitor does not respond", effects);
     }
 
+    /// <summary>Records that the monitor has just responded, and starts the report timer unless it is running.</summary>
     private void Supervise(Instant now, Effects effects)
     {
         _reportedAt = now;

@@ -4,8 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Alerts;
 
 /// <summary>
-/// A monitor offers to deliver the alerts of this node for as long as the call is open. Only administrators and the
-/// user <c>ocf-monitor</c> may, and one at a time.
+/// A monitor offers to deliver the alerts of this node for as long as the call is open. Only administrators and the user <c>ocf-monitor</c> may send this request, and the node accepts one monitor at a time.
 /// </summary>
 [Wire(46, 0), Since(FeatureLevel.Alerts)]
 internal sealed partial record DeliverAlerts : ClientRequest
@@ -13,7 +12,7 @@ internal sealed partial record DeliverAlerts : ClientRequest
     internal override bool TrustsMonitor => true;
 }
 
-/// <summary>Answers <see cref="DeliverAlerts"/>, and again after each change of the configuration.</summary>
+/// <summary>Tells the monitor which alerts to deliver. It answers <see cref="DeliverAlerts"/>, and is sent again after each change of the configuration.</summary>
 [Wire(46, 1), Since(FeatureLevel.Alerts)]
 internal sealed partial record AlertsAssigned(
     [Max(255)] string Cluster,
@@ -26,14 +25,15 @@ internal sealed partial record AlertsAssigned(
 }
 
 /// <summary>Sends a test alert from this node. It is answered by <see cref="AlertsAnswered"/>.</summary>
-/// <param name="Id">Empty for all alerts.</param>
+/// <param name="Id">The id of the alert to test, or empty to test all alerts.</param>
 [Wire(46, 2), Since(FeatureLevel.Alerts)]
 internal sealed partial record TestAlert([Max(AlertTarget.MaxName)] string Id) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 }
 
-/// <summary>Passes a <see cref="TestAlert"/> to the monitor, which names the number in its report.</summary>
+/// <summary>Passes a <see cref="TestAlert"/> to the monitor.</summary>
+/// <param name="Test">The number of the test, which the monitor repeats in its report.</param>
 [Wire(46, 3), Since(FeatureLevel.Alerts)]
 internal sealed partial record AlertTestOrdered(ulong Test, [Max(AlertTarget.MaxName)] string Id) : ClientAnswer
 {
@@ -44,7 +44,7 @@ internal sealed partial record AlertTestOrdered(ulong Test, [Max(AlertTarget.Max
 /// The monitor's report, sent on the connection of <see cref="DeliverAlerts"/>: the results of a test, or a periodic
 /// heartbeat.
 /// </summary>
-/// <param name="Test">Zero for the periodic report, whose faults every reader of the status sees.</param>
+/// <param name="Test">The number of the test, or zero for the periodic report. The errors in a periodic report are shown to everyone who can read the status.</param>
 [Wire(46, 4), Since(FeatureLevel.Alerts)]
 internal sealed partial record ReportAlerts(
     ulong Test, [Max(Alert.MaxRecipients)] IReadOnlyList<AlertResult> Results) : ClientRequest;

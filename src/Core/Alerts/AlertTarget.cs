@@ -7,7 +7,7 @@ using Ocf.Resources;
 namespace Ocf.Alerts;
 
 /// <summary>One recipient of one alert, including the settings that it inherits from the alert.</summary>
-/// <param name="Number">Its place among the recipients, from 1; zero for an alert without any.</param>
+/// <param name="Number">The recipient's position in the alert, from 1. Zero for an alert without recipients.</param>
 /// <param name="Parameters">Each as <c>NAME=VALUE</c> or <c>NAME@file=PATH</c>.</param>
 [Wire]
 internal sealed partial record AlertTarget(
@@ -29,7 +29,7 @@ internal sealed partial record AlertTarget(
     /// </summary>
     public string Name => Number == 0 ? Id : $"{Id}#{Number.ToString(CultureInfo.InvariantCulture)}";
 
-    /// <summary>Returns the encoded size of the strings, including the tag and length of each.</summary>
+    /// <summary>Returns the encoded size of the strings, including two bytes for the tag and length of each.</summary>
     public int CountBytes() => Parameters.Concat(Attributes).Concat([Path, Recipient ?? "", TimestampFormat])
         .Sum(text => Encoding.UTF8.GetByteCount(text) + 2);
 
@@ -44,6 +44,7 @@ internal sealed partial record AlertTarget(
             .Select(each => Create(alert, each.Index + 1, each.Item.Value, each.Item.Options)),
     };
 
+    /// <summary>Creates a target. A parameter of the recipient overrides the alert's parameter of the same name.</summary>
     private static AlertTarget Create(Alert alert, int number, string? recipient, AlertOptions options) => new(
         alert.Id, number, alert.Path, recipient, alert.Kinds, alert.Attributes, options.Timeout,
         options.TimestampFormat,

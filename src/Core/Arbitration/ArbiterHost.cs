@@ -40,7 +40,11 @@ internal sealed class ArbiterHost
     private readonly TicketService _tickets = new();
     private readonly IArbiterService[] _services;
     private readonly Effects _effects = new();
+
+    // The answers that wait for the disk, each with the sequence number of the write that must be durable first.
     private readonly Queue<(long After, object Call, Message Answer)> _held = new();
+
+    // The sequence numbers of the last write that was issued, and of the last one that is durable.
     private long _written;
     private long _durable;
 
@@ -83,6 +87,7 @@ internal sealed class ArbiterHost
             return;
         }
 
+        // The first service that knows the request answers it.
         Message? answer = null;
         foreach (var service in _services) answer ??= service.Answer(_ports.Now, caller, request, _effects);
         Persist();

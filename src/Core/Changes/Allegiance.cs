@@ -12,12 +12,21 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class Allegiance(ChangeContext context)
 {
+    // Stores the evidence: the cluster id and generation number that this node belongs to.
     private readonly EvidenceKeeper _evidence = new(context);
     private Started _started = new(Incarnation: 0, Records: []);
+
+    // Whether the node started with a stored history, or has had quorum as a member since.
     private bool _hasHistory;
+
+    // Whether this node's own history is in service, according to the last quorum decision.
     private bool _isServing;
     private bool _hasDroppedRevision;
+
+    // The id of the timer after which the node yields to a rival history, or zero if none is pending.
     private long _timer;
+
+    // Why this incarnation must end, or null while no decision has been written.
     private string? _ending;
 
     /// <summary>Whether a decision has been written, so that this incarnation is only waiting to end.</summary>
@@ -26,6 +35,7 @@ internal sealed class Allegiance(ChangeContext context)
     /// <inheritdoc cref="EvidenceKeeper.Failure"/>
     public Finding? Failure => _evidence.Failure;
 
+    /// <summary>Whether other nodes serve an unrelated (rival) history, and nobody is known to serve this node's.</summary>
     private bool MustYield =>
         context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
 
@@ -39,19 +49,14 @@ internal sealed class Allegiance(ChangeContext context)
             case not null when IsRestarting:
                 return;
             case Started started:
-                _started = started with { Records = [] };
-                _hasHistory = started.History is { IsNew: false };
-                if (started is { Cluster: { } stored, HasStoodDown: false }) KeepEvidence(stored, effects);
+                OnStarted(started, effects);
                 return;
             case ClusterIdentified identified:
                 KeepEvidence(identified.Cluster, effects);
                 return;
             case PeerDiffers { Cluster: not 0 } peer when HasForeignRevision(peer.Cluster):
                 _hasDroppedRevision = true;
-                effects.Raise(new RevisionProgress(
-                    $"change {context.Revision} in the cluster file is of another history than that of "
-                    + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
-                _evidence.Keep(new Evidence(peer.Cluster, context.GenerationNumber), dropsRevision: true, effects);
+                DropForeignRevision(peer, effects);
                 return;
             case EvidenceKept kept:
                 _evidence.OnKept(kept, effects);
@@ -59,9 +64,11 @@ internal sealed class Allegiance(ChangeContext context)
             case QuorumDecided decided:
                 _hasHistory |= decided.Quorate && !context.IsRemote;
                 _isServing = !decided.IsLost;
-                break;
+                UpdateYieldTimer(effects);
+                return;
             case RivalsChanged:
-                break;
+                UpdateYieldTimer(effects);
+                return;
             case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(FeatureLevel.Generations):
                 if (RoleIn(next) is { } role) Enter(next, role, effects);
                 return;
@@ -78,12 +85,35 @@ internal sealed class Allegiance(ChangeContext context)
             default:
                 return;
         }
+    }
 
-        // Wait one token before yielding, because a booting node may hear from the other history before it hears from
-        // its own peers. It gains no quorum meanwhile.
-        if (!MustYield) _timer = 0;
+    private void OnStarted(Started started, Effects effects)
+    {
+        _started = started with { Records = [] };
+        _hasHistory = started.History is { IsNew: false };
+        if (started is { Cluster: { } stored, HasStoodDown: false }) KeepEvidence(stored, effects);
+    }
+
+    private void DropForeignRevision(PeerDiffers peer, Effects effects)
+    {
+        effects.Raise(new RevisionProgress(
+            $"change {context.Revision} in the cluster file is of another history than that of "
+            + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
+        _evidence.Keep(new Evidence(peer.Cluster, context.GenerationNumber), dropsRevision: true, effects);
+    }
+
+    /// <summary>Starts or cancels the wait before yielding. The node waits one token, because a booting node may hear from the other history before it hears from its own peers. It gains no quorum meanwhile.</summary>
+    private void UpdateYieldTimer(Effects effects)
+    {
+        if (!MustYield)
+        {
+            _timer = 0;
+        }
         else if (_timer == 0)
-            effects.After(context.Configuration.Timing.Token, new ChangeTimer(_timer = context.NextId()));
+        {
+            _timer = context.NextId();
+            effects.After(context.Configuration.Timing.Token, new ChangeTimer(_timer));
+        }
     }
 
     /// <summary>
@@ -111,15 +141,16 @@ internal sealed class Allegiance(ChangeContext context)
     /// Returns this node's role in a newer generation, or null to ignore that generation. A restore does not affect a
     /// node that has history or quorum, so that a mistaken restore on one node cannot stop a running cluster.
     /// </summary>
-    private GenerationRole? RoleIn(ClusterGeneration next) =>
-        context.Generation?.Role == GenerationRole.StoodDown
-        || (next.Lost.IsEmpty && (_hasHistory || context.IsQuorate))
-            ? null
-            : !_hasHistory ? GenerationRole.Joiner
-            : next.Founders.Contains(context.Self)
-                && (next.Parent == context.GenerationNumber || next.IsTwinOf(context.Generation))
-                ? GenerationRole.Founder
-                : GenerationRole.StoodDown;
+    private GenerationRole? RoleIn(ClusterGeneration next)
+    {
+        if (context.Generation?.Role == GenerationRole.StoodDown) return null;
+        var isRestore = next.Lost.IsEmpty;
+        if (isRestore && (_hasHistory || context.IsQuorate)) return null;
+        if (!_hasHistory) return GenerationRole.Joiner;
+        var isFounder = next.Founders.Contains(context.Self)
+            && (next.Parent == context.GenerationNumber || next.IsTwinOf(context.Generation));
+        return isFounder ? GenerationRole.Founder : GenerationRole.StoodDown;
+    }
 
     private void Enter(ClusterGeneration next, GenerationRole role, Effects effects)
     {
@@ -157,6 +188,7 @@ internal sealed class Allegiance(ChangeContext context)
         }
     }
 
+    /// <summary>Ends this incarnation once the decision is durable. The message to itself arrives only after the writes that precede it are on disk.</summary>
     private void End(string why, Effects effects)
     {
         _ending = why;

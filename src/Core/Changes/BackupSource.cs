@@ -12,7 +12,10 @@ internal sealed class BackupSource(ChangeContext context)
 {
     private const int PartBytes = 128 << 10;
 
+    // The parts of the backup in progress that have not been fetched yet.
     private Queue<BackupPart>? _parts;
+
+    // The value that the request for the next part must carry, or zero after the last part. A request with zero begins a new backup.
     private ulong _next;
 
     public BackupTold Answer(GetBackup request)
@@ -48,7 +51,8 @@ internal sealed class BackupSource(ChangeContext context)
         {
             some.Add(item);
             Invariant.That(some.Count <= BackupPart.MaxItems);
-            if ((bytes += sizeOf(item)) < PartBytes) continue;
+            bytes += sizeOf(item);
+            if (bytes < PartBytes) continue;
             yield return some;
             some = [];
             bytes = 0;

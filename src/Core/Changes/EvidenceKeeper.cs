@@ -26,12 +26,15 @@ internal sealed class EvidenceKeeper(ChangeContext context)
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
+    // The call that has not succeeded yet, and the revision that the node ran when it was made.
     private (KeepEvidence Call, ulong Revision)? _open;
     private long _timer;
 
     /// <summary>Null unless the last attempt has failed.</summary>
     public Finding? Failure { get; private set; }
 
+    /// <summary>Starts writing the evidence, which is the cluster's id and generation.</summary>
+    /// <param name="dropsRevision">Whether to also drop the revision in the node's files, because it is from another history.</param>
     public void Keep(Evidence evidence, bool dropsRevision, Effects effects)
     {
         var call = new KeepEvidence(context.NextId(), evidence) { DropsRevision = dropsRevision };
@@ -52,8 +55,14 @@ internal sealed class EvidenceKeeper(ChangeContext context)
                 ? new RevisionProgress("this node has now written the cluster's id beside the cluster file")
                 : new RevisionProgress($"this node {failure.Text}", IsError: true));
         Failure = failure;
-        if (failure is null) _open = null;
-        else effects.After(RetryInterval, new ChangeTimer(_timer = context.NextId()));
+        if (failure is null)
+        {
+            _open = null;
+            return;
+        }
+
+        _timer = context.NextId();
+        effects.After(RetryInterval, new ChangeTimer(_timer));
     }
 
     public void OnTimer(ChangeTimer timer, Effects effects)

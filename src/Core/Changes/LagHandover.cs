@@ -22,6 +22,7 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
     /// </summary>
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(2);
 
+    // Since when members have run different settings, or null while they do not.
     private Instant? _since;
     private bool _isLeaving;
 
@@ -34,9 +35,8 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
         // The other nodes will use the previous addresses only for a moment longer.
         var losesContact = lags && follower.ChangesAddresses;
         var others = FindDiffering(lags ? context.Present - lagging : context.Present & lagging, losesContact);
-        _since = others.IsEmpty || context is not { IsQuorate: true, Level: >= FeatureLevel.MemberTrials }
-            ? null
-            : _since ?? now;
+        var isSplit = !others.IsEmpty && context is { IsQuorate: true, Level: >= FeatureLevel.MemberTrials };
+        _since = isSplit ? _since ?? now : null;
         if (_since is not { } since || now - since > MaxDuration) return;
         effects.Raise(new DifferencesExpected());
         if (_isLeaving || (now - since < Grace && !losesContact)) return;
@@ -50,6 +50,7 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
         effects.Raise(new LeaveAloneRequired(Restarts: !Authority.MayStartAlone(cluster)));
     }
 
+    /// <summary>Returns those of the nodes whose heartbeats (<c>Connectivity.Said</c>) show other settings than this node's. Only vital settings count, unless <paramref name="inAnySetting"/> is true.</summary>
     private NodeSet FindDiffering(NodeSet nodes, bool inAnySetting)
     {
         if (Connectivity is not { } connectivity) return NodeSet.Empty;

@@ -25,7 +25,10 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     /// </summary>
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(4);
 
+    // One entry for each lagging node: its last report, when it began to lag, and when that report arrived.
     private readonly List<(NodeId Node, RevisionFailed Report, Instant Since, Instant At)> _lags = [];
+
+    // The follower's current file access and when it began. The id is zero if there is none.
     private (long Id, Instant Since) _call;
     private NodeSet _avoided;
     private Instant _calmUntil;
@@ -56,8 +59,11 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
     public void Watch(Instant now, Effects effects)
     {
         if (follower.FileCall != _call.Id) _call = (follower.FileCall, now);
-        if (_timer != 0 || (_call.Id == 0 && _lags.Count == 0 && _avoided.IsEmpty && follower.Failure is null)) return;
-        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+        if (_timer != 0) return;
+        var isIdle = _call.Id == 0 && _lags.Count == 0 && _avoided.IsEmpty && follower.Failure is null;
+        if (isIdle) return;
+        _timer = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
     }
 
     /// <returns>False if the timer does not belong to this class.</returns>
@@ -73,6 +79,7 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
         if (isSpoken && (own.Why != "" || Nodes.Contains(context.Self)))
             effects.Send(cluster.AllNodes - context.Self, own);
         RecordReport(now, context.Self, own);
+        // Forget the reports that are no longer repeated.
         _lags.RemoveAll(each => now - each.At > cluster.Timing.Patience);
         if (isSpoken) Avoid(now, effects);
         return true;
@@ -91,7 +98,9 @@ internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follo
         foreach (var lag in _lags)
             if (now >= _calmUntil && now - lag.Since >= token && HasPeerAhead(lag.Node))
                 avoided += lag.Node;
-        if (avoided != _avoided) effects.Raise(new LaggingNodesChanged(_avoided = avoided));
+        if (avoided == _avoided) return;
+        _avoided = avoided;
+        effects.Raise(new LaggingNodesChanged(avoided));
     }
 
     /// <summary>

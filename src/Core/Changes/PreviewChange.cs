@@ -10,7 +10,7 @@ namespace Ocf.Changes;
 /// Asks what the cluster would do with another cluster file. The node plans from the reports that it gathered for its
 /// last status, so a client sends <see cref="GetStatus"/> first.
 /// </summary>
-/// <param name="Reloadable">As in the answer to a dry run of that file.</param>
+/// <param name="Reloadable">The resources whose agents can apply the new parameters without a stop, as a dry run of that file reported them.</param>
 [Wire(40, 4), Since(3)]
 public sealed partial record PreviewChange(
     [Max(ChangeConfiguration.MaxFile)] Payload File,
@@ -22,6 +22,7 @@ public sealed partial record PreviewChange(
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (Next is not { } next) return Previewed.Refusal("that is no cluster file");
+        // No plan can be made if the file keeps none of the current members.
         if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true)
             return Previewed.Of(steps: null);
         var outdated =

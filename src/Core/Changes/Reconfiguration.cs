@@ -42,7 +42,11 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
     private readonly ProcedureDriver _driver;
     private readonly ProcedureCalls _procedures;
     private readonly CancellationCalls _cancellations;
+
+    // The waiting requests for the cluster file. A request without a timer waits no longer for its revision.
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
+
+    // The previews that wait for their file to be parsed, each with the id of that call.
     private readonly List<(long Call, PreviewChange Request)> _previews = [];
 
     private FileCompared? _file;
@@ -148,18 +152,18 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
         _tombstones.Step(input, effects);
         _hold.Step(input, effects);
         _strangers.Step(input, effects);
+        // A case that returns skips the Advance calls at the end, because its event cannot let any waiting work proceed.
         switch (input.Event)
         {
             case OutsiderHeard { Message: RemovalProof } heard when _strangers.Trusted.Contains(heard.Node):
                 _removal.Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
             case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !IsAtWork:
-                _stages.Advance(isChanging: false, effects);
-                AdvanceTombstones(input.Now, effects);
+                AdvanceWhileIdle(input.Now, effects);
                 if (_follower.Running is not null || !_tombstones.NeedsFile) return;
                 break;
             case PeerDiffers:
-            case DefinitionsStored: // Received only for its cause.
+            case DefinitionsStored: // Heard only so that this component's later effects wait for that write.
                 return;
             case ConnectivityChanged changed:
                 _handover.Connectivity = changed.Connectivity;
@@ -178,9 +182,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 _lagging.RecordReport(input.Now, input.From, failed);
                 break;
             case QuorumDecided decided:
-                _removal.OnViewEnding(input.Now);
-                _context.Apply(decided);
-                _strangers.OnQuorumDecided(effects);
+                OnQuorumDecided(input.Now, decided, effects);
                 break;
             case ElectorateEstablished established:
                 _context.Apply(established);
@@ -210,8 +212,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 effects.Answer(backup.Call, _backups.Answer(backup));
                 break;
             case ChangeTimer timer:
-                if (_lagging.TryCheck(input.Now, timer, effects)) _handover.Check(input.Now, _lagging.Nodes, effects);
-                else OnTimer(timer.Id, effects);
+                OnChangeTimer(input.Now, timer, effects);
                 break;
             case Reply reply:
                 _follower.OnReply(reply, effects);
@@ -221,6 +222,26 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
 
         if (_context.IsConsistent) Advance(input.Now, effects);
         AdvanceTombstones(input.Now, effects);
+    }
+
+    private void AdvanceWhileIdle(Instant now, Effects effects)
+    {
+        _stages.Advance(isChanging: false, effects);
+        AdvanceTombstones(now, effects);
+    }
+
+    private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
+    {
+        _removal.OnViewEnding(now);
+        _context.Apply(decided);
+        _strangers.OnQuorumDecided(effects);
+    }
+
+    private void OnChangeTimer(Instant now, ChangeTimer timer, Effects effects)
+    {
+        var isLagTimer = _lagging.TryCheck(now, timer, effects);
+        if (isLagTimer) _handover.Check(now, _lagging.Nodes, effects);
+        else OnTimer(timer.Id, effects);
     }
 
     private void AdvanceTombstones(Instant now, Effects effects)
@@ -239,6 +260,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
         _driver.Advance(now, effects);
         _procedures.Advance(now, effects);
         _cancellations.Advance(effects);
+        // A procedure may just have queued a change.
         if (_changes.Count > waiting) _changes.Advance(effects);
         _stages.Advance(isChanging: _changes.Count > 0, effects);
         ServeReads(effects);
@@ -274,7 +296,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
 
     private void AnswerPreview(FileParsed parsed, Effects effects)
     {
-        if (_previews.FindIndex(each => each.Call == parsed.Id) is not (>= 0 and var index)) return;
+        var index = _previews.FindIndex(each => each.Call == parsed.Id);
+        if (index < 0) return;
         var preview = _previews[index].Request with { Next = parsed.File?.Cluster };
         _previews.RemoveAt(index);
         var parts = preview.Answer(_context.Configuration);
@@ -293,18 +316,21 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
         if (_reads.Count == 0 || _follower.Running is not { } running) return;
         foreach (var read in _reads.ToArray())
         {
-            var (wanted, (runs, text)) = (read.Request.AtLeast, _follower.RunningRevision);
-            // An incarnation that could not start with a revision has that revision's number, but runs the previous
-            // file.
-            var hasFailed = wanted > runs ? _follower.HasFailed(wanted) : wanted > 0 && text == "";
-            if (read.Timer is not null && !(_follower.IsAtRest && (wanted <= runs || hasFailed))) continue;
-            var obstacle = wanted > runs ? Obstacle ?? $"this node has not applied change {wanted} yet"
-                : hasFailed ? $"this node cannot run change {runs}, and goes on with the last one; its log says why"
+            var requested = read.Request.AtLeast;
+            var (runningNumber, text) = _follower.RunningRevision;
+            var isBehind = requested > runningNumber;
+            // An incarnation that could not start with a revision has that revision's number and no text, and runs the previous file.
+            var hasFailed = isBehind ? _follower.HasFailed(requested) : requested > 0 && text == "";
+            var isSettled = _follower.IsAtRest && (!isBehind || hasFailed);
+            if (read.Timer is not null && !isSettled) continue;
+            var obstacle = isBehind ? Obstacle ?? $"this node has not applied change {requested} yet"
+                : hasFailed
+                    ? $"this node cannot run change {runningNumber}, and goes on with the last one; its log says why"
                 : "";
             var parts = running.Content.Bytes.ToArray().Chunk(ConfigurationTold.MaxPart).DefaultIfEmpty([]).ToArray();
             foreach (var (i, part) in parts.Index())
                 effects.Answer(
-                    read.Request.Call, new ConfigurationTold(runs, new Payload(part), obstacle, hasFailed),
+                    read.Request.Call, new ConfigurationTold(runningNumber, new Payload(part), obstacle, hasFailed),
                     isLast: i == parts.Length - 1);
             _reads.RemoveAll(each => ReferenceEquals(each.Request, read.Request));
         }

@@ -49,10 +49,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
                 effects.Answer(request.Call, new RecoveryPlan("another recovery is under way on this node"));
                 break;
             case RecoverCluster request:
-                _request = request;
-                _parsed = null;
-                _parsing = context.NextId();
-                if (!request.Lost.IsEmpty) effects.Ask(new ParseFile(_parsing, request.File, request.By));
+                OnRequest(request, effects);
                 break;
             case FileParsed parsed when parsed.Id == _parsing:
                 _parsed = parsed;
@@ -60,6 +57,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         }
     }
 
+    /// <summary>Answers the request with the plan. Unless it is a dry run, the recovery begins if the request names exactly the absent members, and its file differs from the running one only in the planned votes.</summary>
     public void Advance(Effects effects)
     {
         if (_request is not { } request || follower is not { IsAtRest: true, Running.Cluster: var running }) return;
@@ -82,6 +80,16 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     /// <inheritdoc cref="IRecoveryCheck.AcceptingNodes"/>
     public NodeSet AcceptingNodes => (context.View?.Nodes ?? NodeSet.Empty).Where(node => PlanOn(node).Refusal == "");
 
+    private void OnRequest(RecoverCluster request, Effects effects)
+    {
+        _request = request;
+        _parsed = null;
+        _parsing = context.NextId();
+        var isDryRun = request.Lost.IsEmpty;
+        if (!isDryRun) effects.Ask(new ParseFile(_parsing, request.File, request.By));
+    }
+
+    /// <summary>Returns the plan for a recovery that is requested on the given node, or why it would be refused.</summary>
     private RecoveryPlan PlanOn(NodeId node)
     {
         var cluster = context.Configuration;
@@ -107,6 +115,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
             return new("no survivor has a vote: give this node 'votes: 1' in its cluster file, and restart it");
 
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
+        // The revision number skips ahead like the epoch, past revisions that the lost nodes may have committed.
         var revision = follower.Newest + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
         return new RecoveryPlan(
             Refusal: "",

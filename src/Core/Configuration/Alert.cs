@@ -1,7 +1,7 @@
 namespace Ocf.Configuration;
 
-/// <summary>An alert agent that the monitor of each node calls for events (paper 4.6); names as in Pacemaker.</summary>
-/// <param name="Attributes">The node attributes that it is called for; all if there are none.</param>
+/// <summary>An alert agent that the monitor of each node calls for events (paper 4.6). The settings are named as in Pacemaker.</summary>
+/// <param name="Attributes">The node attributes whose changes the agent is called for. Empty means all.</param>
 internal sealed record Alert(
     string Id,
     string Path,
@@ -38,10 +38,8 @@ internal enum AlertKind
     Attributes,
 }
 
-/// <summary>An address, a file or whatever else the agent understands.</summary>
-/// <param name="Options">
-/// The options of its alert unless it overrides them. The parameters are only the recipient's own.
-/// </param>
+/// <summary>A recipient of an alert: an address, a file or whatever else the agent understands.</summary>
+/// <param name="Options">The alert's options with the recipient's overrides applied. The parameters in them are only the recipient's own.</param>
 internal sealed record AlertRecipient(string Value, AlertOptions Options);
 
 /// <summary>What an alert sets, and a recipient may override.</summary>

@@ -60,8 +60,12 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<LocationConstraint> Locations
     {
         get;
-        init => (field, DiscoveryById) = (value, value.Where(each => each.Discovery != LocationConstraint.Always)
-            .ToLookup(each => each.Resources[0]));
+        init
+        {
+            DiscoveryById = value.Where(each => each.Discovery != LocationConstraint.Always)
+                .ToLookup(each => each.Resources[0]);
+            field = value;
+        }
     } = [];
 
     /// <summary>The constraints that let resources run only while this cluster holds a ticket.</summary>
@@ -85,7 +89,12 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<NodeConfiguration> Nodes
     {
         get;
-        init => (field, AllNodes, RemoteNodes) = (value, NumbersOf(value), NumbersOf(value, onlyRemote: true));
+        init
+        {
+            AllNodes = NumbersOf(value);
+            RemoteNodes = NumbersOf(value, onlyRemote: true);
+            field = value;
+        }
     } = Nodes;
 
     public NodeSet AllNodes { get; private init; } = NumbersOf(Nodes);
@@ -99,7 +108,12 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<ResourceGroup> Groups
     {
         get;
-        init => (field, Resources, PlacesById) = (value, MembersOf(value), PlacesOf(value));
+        init
+        {
+            Resources = MembersOf(value);
+            PlacesById = PlacesOf(value);
+            field = value;
+        }
     } = Groups;
 
     /// <summary>Every primitive of every group, so that <c>Resources[i].Index == i</c>.</summary>
@@ -110,6 +124,7 @@ public sealed record ClusterConfiguration(
     /// </summary>
     private SortedDictionary<string, Place> PlacesById { get; init; } = PlacesOf(Groups);
 
+    /// <summary>The location constraints that restrict probing (<c>resource-discovery</c>), by resource id.</summary>
     private ILookup<string, LocationConstraint>? DiscoveryById { get; init; }
 
     public NodeId? FindNode(string name)
@@ -204,6 +219,7 @@ public sealed record ClusterConfiguration(
     /// Returns a key that is equal for two files that give the node the same kind of watchdog and timeout; 0 for none.
     /// </summary>
     internal ulong WatchdogKeyOf(NodeId node) =>
+        // The two lowest bits hold the kind, and the others hold the timeout.
         WatchdogOf(node) is { } device ? (ulong)device.Timeout.Ticks * 4 + (device.IsPoisonPill ? 2UL : 1UL) : 0;
 
     private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
@@ -231,7 +247,10 @@ public sealed record ClusterConfiguration(
             if (groups[i].Instance?.Owner.Id is { } clone)
                 places[clone] = Known(clone) with { Instances = [groups[i], .. Known(clone).Instances] };
             foreach (var member in groups[i].Members.Reverse())
-                places[member.Id] = Known(member.Id) with { Resource = --resource, GroupWith = i };
+            {
+                resource--;
+                places[member.Id] = Known(member.Id) with { Resource = resource, GroupWith = i };
+            }
         }
 
         return places;
@@ -241,7 +260,7 @@ public sealed record ClusterConfiguration(
 
     private Place PlaceOf(string id) => PlacesById.GetValueOrDefault(id, Place.None);
 
-    /// <summary>The indexes that an id stands for, or -1.</summary>
+    /// <summary>What an id refers to: the index of the resource, of the group, and of the group that has or contains that id (each -1 for none), and the instances of the clone.</summary>
     private sealed record Place(int Resource, int Group, int GroupWith, IReadOnlyList<ResourceGroup> Instances)
     {
         public static Place None { get; } = new(Resource: -1, Group: -1, GroupWith: -1, Instances: []);
@@ -268,7 +287,7 @@ public sealed record NodeConfiguration(string Name, int Votes = 1, string Addres
     /// <summary>See <see cref="ClusterConfiguration.RemoteNodes"/>. Such a node has no votes.</summary>
     public bool IsRemote { get; init; }
 
-    /// <summary>Its place in the <see cref="ZoneTree"/>, such as <c>east/rack1</c>; empty for none.</summary>
+    /// <summary>The node's path in the <see cref="ZoneTree"/>, such as <c>east/rack1</c>; empty for none.</summary>
     internal string Zone { get; init; } = "";
 
     /// <summary>Where a node listens unless its <c>port</c> says otherwise.</summary>

@@ -1,12 +1,12 @@
 namespace Ocf.Configuration;
 
 /// <summary>Cluster options, named as in Pacemaker.</summary>
-/// <param name="FencingEnabled">Without it a lost node counts as off, and a resource may run twice.</param>
+/// <param name="FencingEnabled">Whether lost nodes are fenced. Without fencing a lost node counts as off, and a resource may run twice.</param>
 /// <param name="NoQuorumPolicy">What a node does with its resources when it loses quorum.</param>
 /// <param name="FencingTimeout">How long one attempt of a fence device may take.</param>
 /// <param name="StartupFencing">Whether nodes that were never seen are fenced before resources start.</param>
 /// <param name="DcDeadtime">How long a fresh cluster waits for nodes that it has never seen.</param>
-/// <param name="Stickiness">Score of staying where a resource runs.</param>
+/// <param name="Stickiness">The score that a resource gets for staying on the node where it runs.</param>
 public sealed record ClusterProperties(
     bool FencingEnabled,
     NoQuorumPolicy NoQuorumPolicy,
@@ -22,7 +22,7 @@ public sealed record ClusterProperties(
     /// <summary>The IP addresses that each node pings.</summary>
     public IReadOnlyList<string> Routers { get; init; } = [];
 
-    /// <summary>How the capacity of the nodes counts.</summary>
+    /// <summary>How the capacity of the nodes affects where resources run.</summary>
     public PlacementStrategy PlacementStrategy { get; init; }
 
     /// <summary>What the health of a node (<c>#health-...</c>) does to its resources.</summary>
@@ -62,7 +62,7 @@ public sealed record ClusterProperties(
     /// <summary>False: a resource runs only on nodes that a score or a location names for it.</summary>
     public bool SymmetricCluster { get; init; } = true;
 
-    /// <summary>What runs on a node that leaves stays stopped until that node is back.</summary>
+    /// <summary>Whether the resources of a node that leaves stay stopped until that node is back.</summary>
     public bool ShutdownLock { get; init; }
 
     /// <summary>How long a shutdown lock lasts; zero for no limit.</summary>

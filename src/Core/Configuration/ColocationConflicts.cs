@@ -15,6 +15,7 @@ internal sealed class ColocationConflicts(
 {
     private const string SameNode = "#uname";
 
+    // The graphs that have been built, by certainty and node attribute.
     private readonly SortedDictionary<string, ConstraintGraph> _graphs = new(StringComparer.Ordinal);
 
     public IEnumerable<ConstraintConflict> Find()
@@ -37,13 +38,18 @@ internal sealed class ColocationConflicts(
     private static bool Joins(ColocationConstraint colocation, string attribute) => colocation.Score >= Score.Infinity
         && (colocation.NodeAttribute is null or SameNode || colocation.NodeAttribute == attribute);
 
+    /// <summary>Returns the conflict for two resources that must be apart: a certain one if there is one, else an uncertain one, else null. The uncertain graph includes the certain one, so it is searched first.</summary>
     private ConstraintConflict? Find(ConstraintEdge apart, string attribute) =>
         Find(apart, attribute, isCertain: false) is { } found ? Find(apart, attribute, isCertain: true) ?? found : null;
 
     private ConstraintConflict? Find(ConstraintEdge apart, string attribute, bool isCertain)
     {
         var key = $"{isCertain} {attribute}";
-        if (!_graphs.TryGetValue(key, out var graph)) _graphs[key] = graph = new(EdgesOf(attribute, isCertain));
+        if (!_graphs.TryGetValue(key, out var graph))
+        {
+            graph = new(EdgesOf(attribute, isCertain));
+            _graphs[key] = graph;
+        }
         if (graph.FindCommonSource(apart.From, apart.To) is not { } source) return null;
         var causes = apart.From == apart.To
             ? [$"the group '{source}'"]
@@ -75,6 +81,7 @@ internal sealed class ColocationConflicts(
         PlaceOf(colocation.Dependent, colocation.DependentRole), PlaceOf(colocation.Primary, colocation.PrimaryRole),
         ConstraintConflict.NameOf(colocation));
 
+    /// <summary>Returns the name of a resource's vertex. The members of a group share one vertex, because they run together. Each role of a promotable resource has its own.</summary>
     private string PlaceOf(string id, Role role) =>
         (role is Role.Promoted or Role.Unpromoted ? $"{role} " : "") + (groups.GetValueOrDefault(id)?.Id ?? id);
 

@@ -18,15 +18,20 @@ internal sealed class ConstraintGraph
             to.Before.Add((from, edge.Cause));
         }
 
+        // Kosaraju's second pass: each search over the reversed edges finds one component.
         var open = new Stack<Vertex>();
         var placed = new bool[_vertices.Count];
         foreach (var root in ReversePostorder())
-            for (open.Push(root); open.TryPop(out var vertex);)
+        {
+            open.Push(root);
+            while (open.TryPop(out var vertex))
             {
                 if (placed[vertex.Number]) continue;
-                (placed[vertex.Number], vertex.Root) = (true, root);
+                placed[vertex.Number] = true;
+                vertex.Root = root;
                 foreach (var (earlier, _) in vertex.Before) open.Push(earlier);
             }
+        }
     }
 
     /// <summary>Whether each name has a path to the other. An edge between such names is part of a cycle.</summary>
@@ -39,6 +44,7 @@ internal sealed class ConstraintGraph
         var many = SourcesOf(other);
         if (few.Contains(At(other).Root.Name)) return other;
         if (many.Contains(At(one).Root.Name)) return one;
+        // Iterate over the smaller set.
         if (few.Count > many.Count) (few, many) = (many, few);
         return few.FirstOrDefault(many.Contains);
     }
@@ -50,22 +56,30 @@ internal sealed class ConstraintGraph
         for (var at = from; at != to; at = ways[at].Next.Name) yield return ways[at].Cause;
     }
 
+    /// <summary>Searches backwards, breadth first. For each name with a path to the end, returns the first edge of a shortest such path.</summary>
     private static SortedDictionary<string, (Vertex Next, string Cause)> WaysTo(Vertex end)
     {
         var ways = new SortedDictionary<string, (Vertex, string)>(StringComparer.Ordinal) { [end.Name] = (end, "") };
         var open = new Queue<Vertex>();
-        for (open.Enqueue(end); open.TryDequeue(out var vertex);)
+        open.Enqueue(end);
+        while (open.TryDequeue(out var vertex))
             foreach (var (earlier, cause) in vertex.Before)
                 if (ways.TryAdd(earlier.Name, (vertex, cause)))
                     open.Enqueue(earlier);
         return ways;
     }
 
+    /// <summary>Returns the roots of the components that have a path to the name.</summary>
     private SortedSet<string> SourcesOf(string name) => At(name).Root.Sources ??=
         new(WaysTo(At(name)).Keys.Select(each => At(each).Root.Name), StringComparer.Ordinal);
 
-    private Vertex At(string name) =>
-        _vertices.TryGetValue(name, out var known) ? known : _vertices[name] = new Vertex(name, _vertices.Count);
+    private Vertex At(string name)
+    {
+        if (_vertices.TryGetValue(name, out var known)) return known;
+        var added = new Vertex(name, _vertices.Count);
+        _vertices[name] = added;
+        return added;
+    }
 
     private Stack<Vertex> ReversePostorder()
     {
@@ -102,5 +116,6 @@ internal sealed class ConstraintGraph
     }
 }
 
-/// <param name="Cause">For messages, such as "the order 'a then b'".</param>
+/// <summary>An edge between two names of a <c>ConstraintGraph</c>.</summary>
+/// <param name="Cause">What creates the edge, worded for messages, such as "the order 'a then b'".</param>
 internal sealed record ConstraintEdge(string From, string To, string Cause = "");

@@ -46,6 +46,7 @@ public sealed record FencingDevice(
     /// <summary>Whether the device is outside the node, and so can be checked. Only a plain watchdog is not.</summary>
     public bool IsShared => !IsWatchdog || IsPoisonPill;
 
+    /// <summary>The device's fencing scope: whether it cuts a node's power, network or storage.</summary>
     public FencingScope Cuts { get; init; } = FencingScopes.Of(Agent);
 
     /// <summary>Where <see cref="Cuts"/> comes from.</summary>

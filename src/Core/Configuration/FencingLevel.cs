@@ -18,10 +18,10 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     /// <summary>The widest fencing scope among the level's devices.</summary>
     public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : SwitchesOf(Devices).Min(each => each.Cuts);
 
-    /// <summary>Its devices without the <see cref="Guards"/>.</summary>
+    /// <summary>The devices that actually fence: all but the <see cref="Guards"/>.</summary>
     internal IReadOnlyList<FencingDevice> Switches => SwitchesOf(Devices);
 
-    /// <summary>Its heuristics, which must all succeed before a switch is asked.</summary>
+    /// <summary>The level's heuristics, which must all succeed before a switch is used.</summary>
     internal IEnumerable<FencingDevice> Guards =>
         Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
 
@@ -37,7 +37,7 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public IReadOnlyList<FencingDevice> PathsOf(Resource resource) =>
         [.. Devices.Where(device => device.LeavesPower && device.Covers(resource))];
 
-    /// <summary>Whether another of its devices fences the node too.</summary>
+    /// <summary>Whether the level has a device besides the given one that fences the node, and is not a heuristic.</summary>
     public bool IsSharedBy(FencingDevice device) => Devices.Any(other => other.Id != device.Id && !other.IsHeuristic);
 
     /// <summary>How long a node waits before it fences the target, so that one side wins a race.</summary>

@@ -5,7 +5,7 @@ namespace Ocf.Configuration;
 /// </summary>
 public enum FencingScope
 {
-    /// <summary>Nothing runs there any more.</summary>
+    /// <summary>The node is powered off, so nothing runs on it.</summary>
     Power,
 
     /// <summary>
@@ -26,7 +26,7 @@ internal enum ScopeOrigin
     /// <summary>The cluster file writes out the default <c>cuts: power</c>, which overrules the meta-data.</summary>
     ExplicitPower,
 
-    /// <summary>The agent on this node asks for unfencing.</summary>
+    /// <summary>The meta-data of the agent on this node says that it needs unfencing.</summary>
     MetaData,
 }
 

@@ -7,8 +7,7 @@ namespace Ocf.Configuration;
 /// <c>auto-tie-breaker</c> or a witness.
 /// </summary>
 /// <remarks>
-/// The answer must depend on the arguments alone, and be the same on every node. It is asked about both halves, and the
-/// better answer wins, so no such rule can give quorum to both.
+/// The answer must depend on the arguments alone, and be the same on every node. The rule is asked about both halves, and the half with the better answer wins, so a rule cannot give quorum to both.
 /// </remarks>
 public interface ITieBreaker
 {
@@ -22,7 +21,7 @@ public enum QuorumAnswer
 {
     No,
 
-    /// <summary>The next rule decides. After the last one it means no.</summary>
+    /// <summary>The next rule decides. If there is no next rule, the half has no quorum.</summary>
     Tie,
 
     Yes,

@@ -19,9 +19,14 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
         foreach (var order in cluster.Orders)
         {
             if (Find(order, possible, isCertain: false) is not { } found) continue;
-            yield return order.Kind == OrderKind.Mandatory
-                ? Find(order, certain ??= GraphOf(isCertain: true), isCertain: true) ?? found
-                : found;
+            if (order.Kind != OrderKind.Mandatory)
+            {
+                yield return found;
+                continue;
+            }
+
+            certain ??= GraphOf(isCertain: true);
+            yield return Find(order, certain, isCertain: true) ?? found;
         }
     }
 
@@ -80,8 +85,13 @@ internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDiction
     /// Returns the graph vertex for the beginning or end of an action. For a group, that is the action of the member
     /// that acts first or last.
     /// </summary>
-    private string StepOf(string action, string id, bool isEnd) =>
-        groups.TryGetValue(id, out var group) && group.Id == id && group.Members is [_, ..] members
-            ? $"{action} {members[(action is "start" or "promote") == isEnd ? ^1 : 0].Id}"
-            : $"{action} {id}";
+    private string StepOf(string action, string id, bool isEnd)
+    {
+        if (!groups.TryGetValue(id, out var group) || group.Id != id || group.Members.Count == 0)
+            return $"{action} {id}";
+        // Members start and are promoted in their order, and stop and are demoted in reverse.
+        var runsForward = action is "start" or "promote";
+        var member = runsForward == isEnd ? group.Members[^1] : group.Members[0];
+        return $"{action} {member.Id}";
+    }
 }

@@ -16,7 +16,7 @@ namespace Ocf.Configuration;
 public readonly partial record struct Setting(
     bool IsVital, [Max(Setting.MaxText)] string Path, [Max(Setting.MaxText)] string Value) : IComparable<Setting>
 {
-    /// <summary>In bytes.</summary>
+    /// <summary>The maximum length of a path or value, in bytes.</summary>
     public const int MaxText = 800;
 
     /// <summary>The value for a log or the screen of an administrator, which never show a password.</summary>

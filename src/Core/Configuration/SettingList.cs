@@ -23,6 +23,10 @@ public sealed class SettingList
     /// <summary>How many bits of the hash are about settings that are not vital.</summary>
     private const int LesserBits = 16;
 
+    // The parameters of the 64-bit FNV-1a hash.
+    private const ulong FnvOffsetBasis = 14695981039346656037UL;
+    private const ulong FnvPrime = 1099511628211UL;
+
     private static readonly ConditionalWeakTable<ClusterConfiguration, SettingList> Made = [];
 
     private readonly List<Setting> _settings = [];
@@ -104,13 +108,13 @@ public sealed class SettingList
 
     private static ulong Hashed(ulong hash, string text)
     {
-        foreach (var letter in text) hash = unchecked((hash ^ letter) * 1099511628211UL);
-        return unchecked((hash ^ '\n') * 1099511628211UL);
+        foreach (var letter in text) hash = unchecked((hash ^ letter) * FnvPrime);
+        return unchecked((hash ^ '\n') * FnvPrime);
     }
 
     private ulong HashOf(bool isVital)
     {
-        var hash = 14695981039346656037UL;
+        var hash = FnvOffsetBasis;
         foreach (var setting in _settings)
             if (setting.IsVital == isVital)
                 hash = Hashed(Hashed(hash, setting.Path), setting.Value);

@@ -3,7 +3,12 @@ namespace Ocf.Configuration;
 /// <summary>What a change of the configuration does to the votes of the nodes (paper 4.2.4).</summary>
 public static class VoteChange
 {
+    // The parameters of the 64-bit FNV-1a hash.
+    private const ulong FnvOffsetBasis = 14695981039346656037UL;
     private const ulong Prime = 1099511628211UL;
+
+    /// <summary>Marks a sum of old votes that no set of nodes has.</summary>
+    private const int Impossible = int.MinValue;
 
     /// <summary>Whether some member's votes differ, or a node is a member in only one of the configurations.</summary>
     public static bool IsBetween(ClusterConfiguration now, ClusterConfiguration next) => HashOf(now) != HashOf(next);
@@ -11,7 +16,7 @@ public static class VoteChange
     /// <summary>Returns a hash of the members and their votes; never zero.</summary>
     public static ulong HashOf(ClusterConfiguration configuration)
     {
-        var hash = 14695981039346656037UL;
+        var hash = FnvOffsetBasis;
         foreach (var node in configuration.MemberNodes)
             hash = unchecked(
                 (((hash ^ node.Index) * Prime) ^ (ulong)configuration.Nodes[node.Index].Votes) * Prime);
@@ -30,16 +35,19 @@ public static class VoteChange
         var allOld = Enumerable.Range(0, votes).Sum(Old);
         var allNew = Enumerable.Range(0, votes).Sum(New);
 
-        // Knapsack: if the nodes still on the old configuration have n old votes, most[n] is the largest number of new
-        // votes that the remaining nodes can have.
+        // Knapsack: if the nodes still on the old configuration have n old votes, element n is the largest number of new votes that the remaining nodes can have.
         var most = new int[allOld + 1];
-        Array.Fill(most, int.MinValue);
+        Array.Fill(most, Impossible);
         most[0] = 0;
         for (var i = 0; i < votes; i++)
+        {
             for (var old = allOld; old >= 0; old--)
-                most[old] = Math.Max(
-                    most[old] == int.MinValue ? int.MinValue : most[old] + New(i),
-                    old >= Old(i) && Old(i) > 0 ? most[old - Old(i)] : int.MinValue);
+            {
+                var ifOnNewSide = most[old] == Impossible ? Impossible : most[old] + New(i);
+                var ifOnOldSide = old >= Old(i) && Old(i) > 0 ? most[old - Old(i)] : Impossible;
+                most[old] = Math.Max(ifOnNewSide, ifOnOldSide);
+            }
+        }
         return Enumerable.Range(0, allOld + 1).Any(old => old * 2 > allOld && most[old] * 2L > allNew);
     }
 }

@@ -8,6 +8,8 @@ namespace Ocf.Configuration;
 internal readonly struct Votes
 {
     private readonly int[] _of;
+
+    // These nodes are counted all at once, without a loop.
     private readonly NodeSet _withOne;
 
     public Votes(IReadOnlyList<NodeConfiguration> nodes)
@@ -15,11 +17,13 @@ internal readonly struct Votes
         _of = new int[nodes.Count];
         foreach (var node in NodeSet.FirstNodes(_of.Length))
         {
-            All += _of[node.Index] = nodes[node.Index].Votes;
+            _of[node.Index] = nodes[node.Index].Votes;
+            All += _of[node.Index];
             if (_of[node.Index] == 1) _withOne += node;
         }
     }
 
+    /// <summary>The sum of all votes.</summary>
     public int All { get; }
 
     public int Of(NodeSet members)

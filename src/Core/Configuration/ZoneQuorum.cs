@@ -22,6 +22,7 @@ internal sealed class ZoneQuorum
         ScopedGroups = [.. cluster.Groups.Where(group => group.IsScoped)];
     }
 
+    /// <summary>The resource groups whose quorum scope is a zone.</summary>
     public ResourceGroup[] ScopedGroups { get; }
 
     public static ZoneQuorum Of(ClusterConfiguration cluster) =>
@@ -31,8 +32,7 @@ internal sealed class ZoneQuorum
     public NodeSet NodesIn(string zone) => _nodes.GetValueOrDefault(zone);
 
     /// <summary>
-    /// Whether the members have quorum in a zone. The cluster's quorum breaks a tie, so that a zone of two nodes
-    /// survives the loss of one.
+    /// Whether the members have quorum in a zone. They must win the zone (a weight of 1), or tie it (a weight of 0) and have the cluster's quorum. The tie-break lets a zone of two nodes survive the loss of one.
     /// </summary>
     public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum) => zone == ""
         ? hasClusterQuorum

@@ -53,6 +53,7 @@ internal static class ZoneTree
         for (var i = 0; i < zones.Count; i++)
         {
             var child = zones[i] & scope;
+            // The zones come largest first, so the ones that are not skipped are the direct children of the scope.
             if (child == scope || child.IsEmpty || !rest.Contains(child)) continue;
             sum += Weigh(zones, child, members, votesOf);
             rest -= child;

@@ -14,31 +14,31 @@ public abstract record TopicNews : Event
 }
 
 /// <summary>
-/// Reports that <see cref="Topics.Nodes"/> was opened or removed. A component that would raise many events for it
-/// raises none while the topic is closed.
+/// Reports that the topic <see cref="Topics.Nodes"/> was opened or removed. A component that would raise many events only to have them published there can skip them while the topic is closed.
 /// </summary>
 public sealed record NodeNewsWanted(bool IsWanted) : Event;
 
-/// <summary>A line for a topic of the cluster.</summary>
+/// <summary>One line of <c>name=value</c> fields to publish to one of the cluster's own topics.</summary>
 internal sealed record Announcement(string Topic, string Subject, string Text)
 {
-    /// <summary>A line that begins with the name of this node.</summary>
+    /// <summary>Creates a line that begins with the name of this node.</summary>
     public static Announcement By(ComponentContext node, string topic, string subject, string fields) =>
         new(topic, subject, $"node={node.Configuration.NameOf(node.Self)} {fields}");
 
-    /// <summary>A line of <see cref="Topics.Nodes"/>.</summary>
+    /// <summary>Creates a line for <see cref="Topics.Nodes"/> about the state of one part of this node, such as its daemon or a resource.</summary>
     public static Announcement OfPart(ComponentContext node, string part, string name, string state) =>
         By(node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
 
     /// <summary>
-    /// Returns the line without the value of its last field. That part identifies the subject, and the last field is
-    /// its state.
+    /// Returns the line up to its last equals sign. The last field of a line holds a state and the earlier fields say whose state it is, so two lines about the same thing have the same key.
     /// </summary>
     public static string KeyOf(string line) => line[..(line.LastIndexOf('=') + 1)];
 
+    /// <summary>Returns the command that publishes the line, at the highest priority (zero) and with no publisher.</summary>
     /// <param name="date">In seconds since 1970.</param>
     public StateCommand ToCommand(long date)
     {
+        // A topic that follows a key prefix gets its events from changes of the replicated state, never from here.
         Invariant.That(ClusterTopic.Find(Topic) is { Follows: null });
         return new EventHeader(Subject, Publisher: "", Priority: 0, date).Publishing(Topic, Text);
     }

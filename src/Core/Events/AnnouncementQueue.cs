@@ -46,8 +46,11 @@ internal sealed class AnnouncementQueue
 
     private void SubmitWaiting(Effects effects)
     {
-        for (; _underWay < MaxUnderWay && _waiting.TryDequeue(out var line); _underWay++)
+        while (_underWay < MaxUnderWay && _waiting.TryDequeue(out var line))
+        {
             effects.Raise(new ComponentCommand(line, this));
+            _underWay++;
+        }
         Invariant.That(_waiting.Count <= MaxWaiting);
     }
 }

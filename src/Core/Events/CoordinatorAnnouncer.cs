@@ -32,6 +32,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     private readonly SortedDictionary<string, string> _judgements = new(StringComparer.Ordinal);
     private ViewId _published = ViewId.None;
 
+    // The events that wait to be submitted. The limit is set at each comparison.
     private readonly Queue<Announcement> _due = new();
     private int _mostDue;
     private Phase _phase;
@@ -108,7 +109,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
             Remember(view);
         }
 
-        // A topic that was just opened lacks the present members.
+        // If the topic of the members' incarnations was just opened, it lacks the present members.
         if (!_numbersIncarnations && topics.IsOpen(Topics.Lives)) Invalidate();
         _numbersIncarnations = topics.IsOpen(Topics.Lives);
         if (view is null || view.Coordinator != node.Self) return;
@@ -180,7 +181,9 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         {
             var announcement = nodes.JudgementOf(each);
             var key = Announcement.KeyOf(announcement.Text);
-            var isNew = _judgements.TryGetValue(key, out var line) || announced.TryGetValue(key, out line)
+            // If nothing was published about the node, only a bad condition is worth an event.
+            var wasPublished = _judgements.TryGetValue(key, out var line) || announced.TryGetValue(key, out line);
+            var isNew = wasPublished
                 ? line != announcement.Text
                 : nodes.ConditionOf(each) is not (PeerCondition.Alive or PeerCondition.Unknown);
             if (isNew) _due.Enqueue(announcement);

@@ -4,14 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// A client adds an event to a topic. A <see cref="StateChanged"/> gives the number of the event. The first event of an
-/// administrator creates the topic. Other users are answered with a conflict while there is no such topic.
+/// A client adds an event to a topic. The answer is a <see cref="StateChanged"/> with the number of the event. If the topic does not exist, an administrator's event creates it, and any other user gets a conflict.
 /// </summary>
 /// <param name="Subject">The text that readers' filters match, such as <c>disk/full</c>.</param>
 /// <param name="Publisher">The name that the client gives itself.</param>
-/// <param name="Priority">From 0, the highest, to 3. A full topic drops its oldest event of the lowest one.</param>
+/// <param name="Priority">From 0, the highest, to 3. A full topic drops its oldest event of the lowest priority.</param>
 /// <param name="Retention">The event is dropped after this time; absent to keep it while there is room.</param>
-/// <param name="Once">See <see cref="StateCommand"/>.</param>
+/// <param name="Once">An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 /// <param name="Bytes">A binary payload that the event carries instead of a text.</param>
@@ -37,7 +36,7 @@ public sealed partial record PublishEvent(
 /// <summary>A client opens or changes a topic. A <see cref="StateChanged"/> answers it.</summary>
 /// <param name="Cursor">The name under which the cluster remembers how far a reader has come; empty for none.</param>
 /// <param name="Number">The number of an event; absent for the last one that was published.</param>
-/// <param name="Once">See <see cref="StateCommand"/>.</param>
+/// <param name="Once">An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 [Wire(26, 17), Since(2), ReleasedAt(2)]
@@ -51,12 +50,17 @@ public sealed partial record UseTopic(
     ulong? Generation = null,
     [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
-    public override ClientAccess Needs =>
-        Topics.IsSecret(Topic) || Act is TopicAct.Create or TopicAct.Unlink
-        || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
-            ? ClientAccess.Administer
-            : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" && Session is null ? ClientAccess.Read
-            : ClientAccess.Use;
+    public override ClientAccess Needs
+    {
+        get
+        {
+            if (Topics.IsSecret(Topic) || Act is TopicAct.Create or TopicAct.Unlink) return ClientAccess.Administer;
+            var erasesClusterTopic = ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove;
+            if (erasesClusterTopic) return ClientAccess.Administer;
+            var storesNothing = Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" && Session is null;
+            return storesNothing ? ClientAccess.Read : ClientAccess.Use;
+        }
+    }
 
     internal override string? Audited => Act is TopicAct.Create or TopicAct.Unlink or TopicAct.Clear or TopicAct.Remove
         ? $"event {Act.ToString().ToLowerInvariant()} {Topic}"
@@ -66,7 +70,7 @@ public sealed partial record UseTopic(
 /// <summary>The operations of a <c>UseTopic</c> request.</summary>
 public enum TopicAct
 {
-    /// <summary>Answers with the number after which to read: that of the cursor, which is made if it is new.</summary>
+    /// <summary>Answers with the event number after which to read. If a cursor is named, that is the cursor's position, and a new cursor is created.</summary>
     Open,
 
     /// <summary>Moves the cursor forward to the event.</summary>
@@ -82,8 +86,7 @@ public enum TopicAct
     Remove,
 
     /// <summary>
-    /// Answers with the generation of the topic that has the name now. A request that names this number is for that
-    /// topic, also after it was unlinked. A request without a number is for the topic that has the name.
+    /// Answers with the generation of the topic that currently has the name. A request that carries this generation refers to that same topic, even after it was unlinked. A request without a generation refers to whichever topic has the name.
     /// </summary>
     Bind,
 

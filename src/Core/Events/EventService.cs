@@ -27,6 +27,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// <summary>The longest wait for the end of a retention, in seconds. The timer is then set anew.</summary>
     private const int MaxWait = 3600;
 
+    /// <summary>The value of the retention timer's date while no such timer is pending.</summary>
+    private const long NoTimer = long.MaxValue;
+
     private readonly NodeAnnouncements _nodes = new(node);
 
     // Null until the cluster has a topic, or a client asks for one.
@@ -44,7 +47,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
     private long _epoch;
     private long _now;
-    private long _due = long.MaxValue;
+
+    // The date at which the pending retention timer fires.
+    private long _due = NoTimer;
 
     // Null without quorum.
     private View? _view;
@@ -95,8 +100,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 own.OnDone(effects);
                 break;
             case PeerJudged judged:
-                if (_nodes.Apply(judged) && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
-                    _common?.Add(_nodes.JudgementOf(judged.Peer));
+                OnPeerJudged(judged);
                 break;
             case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):
                 _common?.Add(new(Topics.Groups, "members", $"group={StateTopic.Quote(group)} members={members}"));
@@ -108,8 +112,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 Keep(lasting, effects);
                 break;
             case ComponentCommandDone { Purpose: LastingEvent lasting } done:
-                if (done.Result.Outcome == StateOutcome.Unknown) Keep(lasting, effects);
-                else effects.Raise(new LastingEventKept());
+                OnLastingEventDone(lasting, done.Result.Outcome, effects);
                 break;
             case RetentionDue due when due.At == _due:
                 OnRetentionDue(effects);
@@ -168,6 +171,20 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private static StateCommand Calling(string key, TopicCall call, string once = "") =>
         new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
 
+    private void OnPeerJudged(PeerJudged judged)
+    {
+        var hasChanged = _nodes.Apply(judged);
+        if (hasChanged && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
+            _common?.Add(_nodes.JudgementOf(judged.Peer));
+    }
+
+    /// <summary>Confirms a lasting event, or submits it again if the outcome is unknown. Its id prevents a duplicate.</summary>
+    private void OnLastingEventDone(LastingEvent lasting, StateOutcome outcome, Effects effects)
+    {
+        if (outcome == StateOutcome.Unknown) Keep(lasting, effects);
+        else effects.Raise(new LastingEventKept());
+    }
+
     private void OnChanged(MirroredEntriesChanged changed, Effects effects)
     {
         Invariant.That(_common is null || _readers is not null);
@@ -190,9 +207,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
             case PublishEvent publish:
-                // Add two seconds, because the date and the retention are both truncated and the event must not expire
-                // early.
-                var until = _now + publish.Retention?.Ticks / TimeSpan.TicksPerSecond + 2 ?? 0;
+                // Add two seconds, because the date and the retention are both truncated and the event must not expire early. Zero means that it never expires.
+                var until = publish.Retention is { } retention ? _now + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
                 var header = new EventHeader(
                     publish.Subject, publish.Publisher, publish.Priority, _now, until, Node: null, publish.Generation,
                     IsBinary: publish.Bytes is not null, Reference: publish.Reference,
@@ -226,8 +242,14 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         if (@event is CommandAudited command) Audit(command, effects);
         if (AnnouncementOf(@event) is not { } announcement) return;
         Invariant.That(IsOpen(announcement.Topic)); // Otherwise the event would open the topic.
-        if (announcement.Topic == Topics.Nodes) (_own ??= new()).Add(announcement.ToCommand(_now), effects);
-        else effects.Raise(new ProgramCommand(announcement.ToCommand(_now)));
+        if (announcement.Topic != Topics.Nodes)
+        {
+            effects.Raise(new ProgramCommand(announcement.ToCommand(_now)));
+            return;
+        }
+
+        _own ??= new();
+        _own.Add(announcement.ToCommand(_now), effects);
     }
 
     /// <summary>
@@ -241,7 +263,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             + $"outcome={StateTopic.Quote(command.Outcome)}";
         var priority = command.IsRestricted ? Topics.LowestPriority : 0;
         var header = new EventHeader("command", command.User, priority, command.Date);
-        (_audit ??= new()).Add(header.Publishing(Topics.Audit, line), effects);
+        _audit ??= new();
+        _audit.Add(header.Publishing(Topics.Audit, line), effects);
     }
 
     /// <summary>
@@ -271,8 +294,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private void OnRetentionDue(Effects effects)
     {
-        Invariant.That(_readers is not null && _due < long.MaxValue);
-        _due = long.MaxValue;
+        Invariant.That(_readers is not null && _due < NoTimer);
+        _due = NoTimer;
         if (!IsCoordinator) return;
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
             effects.Raise(

@@ -11,8 +11,7 @@ internal sealed class GroupSizes
     private const int MaxGroups = 50_000;
 
     /// <summary>
-    /// The number of group changes for which an already published size is still kept. The published line may belong to
-    /// an earlier change to the same size, in which case the lines of the changes in between are still to come.
+    /// An entry whose size has been published is forgotten only after this many further group changes. The reason is that a group may go from size A to B and back to A. The first line for A then matches the current size, although two more lines are still to come.
     /// </summary>
     private const int Kept = 3 * Topics.MaxEvents;
 
@@ -24,7 +23,8 @@ internal sealed class GroupSizes
     public void OnChanged(Announcement announcement)
     {
         Invariant.That(announcement.Topic == Topics.Groups);
-        if (++_changes % Topics.MaxEvents == 0) ForgetPublished();
+        _changes++;
+        if (_changes % Topics.MaxEvents == 0) ForgetPublished();
         var key = Announcement.KeyOf(announcement.Text);
         if (_sizes.TryGetValue(key, out var known) || _sizes.Count < MaxGroups)
             _sizes[key] = new Size(announcement, _changes, known?.Published);

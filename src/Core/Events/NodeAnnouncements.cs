@@ -14,7 +14,7 @@ internal sealed class NodeAnnouncements(ComponentContext node)
     private bool _isQuorate;
     private long? _lostAt;
 
-    /// <returns>True if the peer's condition has changed; false if only a complaint about it has.</returns>
+    /// <returns>True if the peer's condition has changed; false if the event changes only other details.</returns>
     public bool Apply(PeerJudged judged)
     {
         Invariant.That(judged.Peer != node.Self);

@@ -18,6 +18,7 @@ internal static class StateChronicle
 
     public static void Note(StateEditor state, StateAuthor? author)
     {
+        // Publishing adds changes of its own, so count those of the command first.
         var count = state.Changes.Count;
         Invariant.That(count > 0);
         if (author is not null && state.Level >= FeatureLevel.AuditRecords) Audit(state, author);
@@ -52,6 +53,7 @@ internal static class StateChronicle
             var (key, _, after, _) = state.Changes[i];
             if (after is not null && ClusterEntry.IsProgress(key)) continue;
             keys.Add(new AuditedKey(key, IsRemoved: after is null));
+            // IsMeant tells whether the key is one of the cluster's own.
             isAdministrative |= ClusterEntry.IsMeant(key);
         }
 
@@ -76,7 +78,7 @@ internal static class StateChronicle
     private static void Follow(StateEditor state, string key, string prefix, int count)
     {
         Invariant.That(!key.StartsWith(prefix, StringComparison.Ordinal));
-        // For the entries of individual clients, only creation and removal are of interest to a reader.
+        // An entry that is empty and held by a client without being exclusive only marks that client's presence. Only its creation and removal are of interest to a reader.
         var lines =
             from change in state.Changes.Take(count)
             where change.Key.StartsWith(prefix, StringComparison.Ordinal)

@@ -65,6 +65,7 @@ internal sealed class TopicCopy(ComponentContext context)
         return new EventsTold(lost, responses, last);
     }
 
+    /// <summary>Returns the events after a number, merging the entries and the audit records in the order of their numbers.</summary>
     private IEnumerable<KeptEvent> After(ulong last)
     {
         var records = Trail?.After(last) ?? [];
@@ -72,10 +73,20 @@ internal sealed class TopicCopy(ComponentContext context)
         var index = Events.Count;
         while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
         while (index < Events.Count || next < records.Count)
-            yield return next == records.Count
-                || (index < Events.Count && Events.GetKeyAtIndex(index) < records[next].Number)
-                    ? new KeptEvent(Events.GetKeyAtIndex(index), Events.GetValueAtIndex(index++), Record: null)
-                    : new KeptEvent(records[next].Number, Entry: null, records[next++]);
+        {
+            var isEntryFirst = next == records.Count
+                || (index < Events.Count && Events.GetKeyAtIndex(index) < records[next].Number);
+            if (isEntryFirst)
+            {
+                yield return new KeptEvent(Events.GetKeyAtIndex(index), Events.GetValueAtIndex(index), Record: null);
+                index++;
+            }
+            else
+            {
+                yield return new KeptEvent(records[next].Number, Entry: null, records[next]);
+                next++;
+            }
+        }
     }
 
     private EventHeader HeaderOf(KeptEvent kept) => kept.Record is { } record

@@ -17,6 +17,8 @@ internal sealed class TopicLog
     private readonly StateEditor _state;
     private readonly string _key;
     private readonly int[] _kept;
+
+    // For each priority: the event number at which the search for its oldest event resumes. Null until a search is recorded.
     private ulong[]? _oldest;
     private ulong _last;
     private bool _isRemoved;
@@ -58,20 +60,14 @@ internal sealed class TopicLog
         if (bytes > _state.Room && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
         // Other topics may have filled the state. This topic then stops growing, but does not lose all its events.
         var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
-        while (_kept.Sum() is > 0 and var count && (count >= Topics.MaxEvents || _state.Room < room))
-        {
-            if (count < Topics.MaxEvents && _state.ReserveLeftFor(_key) >= bytes) break;
-            if (header.IsLasting && count < LastingEvent.Kept) break;
-            var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
-            if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;
-            // Usually all events have the same priority, and then no header has to be decoded.
-            Drop(_kept[lowest] == count ? Events.First() : FindOldest(lowest), lowest);
-        }
+        Evict(header, bytes, room, isChronicle);
 
         _kept[header.Priority]++;
+        // The caller's incarnation (Life) is zero if the command does not come from a node.
         NodeId? node = _state.Caller.Life > 0 ? _state.Caller.Node : null;
         header = header with { Node = node, Generation = header.Generation ?? _generation, NeedsTopic = false };
-        _state.Put(StateTopic.KeyOf(_key, ++_last), text, header.Pack(_state.Writer));
+        _last++;
+        _state.Put(StateTopic.KeyOf(_key, _last), text, header.Pack(_state.Writer));
         Invariant.That(_kept.Sum() <= Topics.MaxEvents);
         return Save(_last);
     }
@@ -102,6 +98,7 @@ internal sealed class TopicLog
             case TopicAct.Forget:
                 _state.Remove(cursor);
                 break;
+            // With a date, the call drops all events whose retention has ended.
             case TopicAct.Clear when call.Now > 0:
                 foreach (var entry in Events.ToArray())
                     if (HeaderOf(entry).Until is > 0 and var until && until <= call.Now)
@@ -134,6 +131,22 @@ internal sealed class TopicLog
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 
+    /// <summary>Drops events until the topic is below its limit and the state has the given room. A lack of room alone evicts nothing while the topic's reserve suffices for the new event's bytes.</summary>
+    private void Evict(EventHeader header, int bytes, int room, bool isChronicle)
+    {
+        for (var count = _kept.Sum(); count > 0; count = _kept.Sum())
+        {
+            var isTopicFull = count >= Topics.MaxEvents;
+            if (!isTopicFull && _state.Room >= room) break;
+            if (!isTopicFull && _state.ReserveLeftFor(_key) >= bytes) break;
+            if (header.IsLasting && count < LastingEvent.Kept) break;
+            var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
+            if (isChronicle && lowest < header.Priority && !isTopicFull) break;
+            // Usually all events have the same priority, and then no header has to be decoded.
+            Drop(_kept[lowest] == count ? Events.First() : FindOldest(lowest), lowest);
+        }
+    }
+
     /// <summary>
     /// Finds the oldest event of a priority, which the caller drops. The search resumes where the last one ended;
     /// otherwise each new event would decode the headers of all the higher-priority events that have accumulated.
@@ -143,7 +156,10 @@ internal sealed class TopicLog
         var from = StateTopic.KeyOf(_key, _oldest?[priority] ?? 0);
         var oldest = _state.Below(StateTopic.PrefixOf(_key), from).First(each => HeaderOf(each).Priority == priority);
         if (_state.Level >= FeatureLevel.EvictionHints)
-            (_oldest ??= new ulong[_kept.Length])[priority] = StateTopic.NumberOf(oldest.Key) + 1;
+        {
+            _oldest ??= new ulong[_kept.Length];
+            _oldest[priority] = StateTopic.NumberOf(oldest.Key) + 1;
+        }
         return oldest;
     }
 
@@ -170,6 +186,7 @@ internal sealed class TopicLog
         _state.Remove(entry.Key);
     }
 
+    /// <summary>Writes the topic's head if it has changed, and returns a successful result that carries the number.</summary>
     private StateResult Save(ulong number, bool isCreated = false)
     {
         Invariant.That(number <= _last);

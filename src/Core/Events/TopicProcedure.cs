@@ -23,12 +23,16 @@ internal sealed class TopicProcedure : StateProcedure
 
     internal override void OnChanged(StateEditor state, StateAuthor? author) => StateChronicle.Note(state, author);
 
-    internal override bool Accepts(StateAction call) => Topics.TopicOf(call.Key).Length == call.Key.Length
-        && call.Key.Length <= Topics.Prefix.Length + Topics.MaxName
-        && (call.Kind == StateActionKind.Publish
-            ? call.Data.Holds<EventHeader>(header =>
-                header is { Priority: >= 0 and <= Topics.LowestPriority } and not { IsLasting: true, Publisher: "" })
-            : call.Data.Holds<TopicCall>(_ => true));
+    internal override bool Accepts(StateAction call)
+    {
+        // The key must be that of a topic itself, not of one of its events or cursors.
+        var isTopicKey = Topics.TopicOf(call.Key).Length == call.Key.Length
+            && call.Key.Length <= Topics.Prefix.Length + Topics.MaxName;
+        if (!isTopicKey) return false;
+        if (call.Kind != StateActionKind.Publish) return call.Data.Holds<TopicCall>(_ => true);
+        return call.Data.Holds<EventHeader>(header =>
+            header is { Priority: >= 0 and <= Topics.LowestPriority } and not { IsLasting: true, Publisher: "" });
+    }
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {

@@ -86,11 +86,18 @@ internal sealed class TopicReaders(ComponentContext context)
             else reader.Places[i].Place = place with { After = next.Last };
         }
 
-        if (update.Count == 0) _waiting.Add(reader);
-        else effects.Answer(
-            reader.Read.Call, passed ?? update.Find(each => each.Told.Events is []).Told ?? Earliest(update));
+        if (update.Count == 0)
+        {
+            _waiting.Add(reader);
+            return;
+        }
+
+        // An answer that only skips events or reports a loss goes before any answer with events.
+        var answer = passed ?? update.Find(each => each.Told.Events is []).Told ?? Earliest(update);
+        effects.Answer(reader.Read.Call, answer);
     }
 
+    /// <summary>Returns the answer with the earliest event, cut off before the first event of any other answer.</summary>
     private static EventsTold Earliest(List<(string Key, EventsTold Told)> update)
     {
         update.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));
@@ -111,7 +118,9 @@ internal sealed class TopicReaders(ComponentContext context)
 
     private TopicCopy CopyOf(string key)
     {
-        if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy(context));
+        if (_topics.TryGetValue(key, out var topic)) return topic;
+        topic = new TopicCopy(context);
+        _topics.Add(key, topic);
         return topic;
     }
 
@@ -121,8 +130,9 @@ internal sealed class TopicReaders(ComponentContext context)
     /// </summary>
     private void Copy(IReadOnlyList<AuditRecord> records)
     {
-        var trail = CopyOf(Topics.KeyOf(Topics.Audit)).Trail ??= new AuditTrail();
-        for (var i = 0; i < records.Count; i++) trail.Add(records[i]);
+        var topic = CopyOf(Topics.KeyOf(Topics.Audit));
+        topic.Trail ??= new AuditTrail();
+        for (var i = 0; i < records.Count; i++) topic.Trail.Add(records[i]);
     }
 
     private void Copy(StateEntry entry, bool isThere)
@@ -131,6 +141,7 @@ internal sealed class TopicReaders(ComponentContext context)
         if (!Topics.TopicOf(entry.Key).SequenceEqual(_lastKey)) _lastKey = Topics.TopicOf(entry.Key).ToString();
         var key = _lastKey;
         var topic = CopyOf(_lastKey);
+        // The entry under the topic's own key is its head. All others are events.
         if (key == entry.Key)
         {
             Invariant.That(isThere);

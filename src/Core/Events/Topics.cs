@@ -17,19 +17,19 @@ public static class Topics
     /// <summary>Priorities go from zero, the highest, to this one.</summary>
     public const int LowestPriority = 3;
 
-    /// <summary>Each view with quorum, once a client has opened the topic.</summary>
+    /// <summary>The topic that reports each view with quorum, once a client has opened it.</summary>
     public const string Membership = ClusterEntry.Prefix + "membership";
 
-    /// <summary>Each new set of incarnations with quorum. The number of the event is its sequence number.</summary>
+    /// <summary>The topic that reports each new set of members with quorum, with their incarnations. The number of an event is the sequence number of that membership.</summary>
     public const string Lives = ClusterEntry.Prefix + "lives";
 
-    /// <summary>How the coordinator judges the other nodes.</summary>
+    /// <summary>The topic that reports the liveness of the nodes, as the coordinator sees it.</summary>
     public const string Liveness = ClusterEntry.Prefix + "liveness";
 
-    /// <summary>The nodes that have had no quorum for a time.</summary>
+    /// <summary>The topic that reports each node that has regained quorum.</summary>
     public const string Quorum = ClusterEntry.Prefix + "quorum";
 
-    /// <summary>What the components of each node find, once a client has opened the topic.</summary>
+    /// <summary>The topic on which each node reports the state of its own parts, once a client has opened it.</summary>
     public const string Nodes = ClusterEntry.Prefix + "nodes";
 
     /// <summary>Each change of the cluster file, once a client has opened the topic.</summary>

@@ -12,6 +12,7 @@ internal sealed class ReplicationLogin(string password)
 {
     public const string Role = "ocf_replicator";
 
+    /// <summary>Ends each line that the agent adds to <c>pg_hba.conf</c>, so that it can replace those lines later.</summary>
     private const string Mark = " # by Ocf";
 
     private readonly string _verifier = VerifierOf(Encoding.UTF8.GetBytes(password));
@@ -36,7 +37,7 @@ internal sealed class ReplicationLogin(string password)
     /// first, then those of the cluster file, then the node's own, and those for clients last.
     /// </summary>
     /// <param name="rules">The bytes of the file, each as one character.</param>
-    /// <param name="isInspected"><c>pg_upgrade</c> is to log in to each database.</param>
+    /// <param name="isInspected">Whether <c>pg_upgrade</c> must be able to log in to every database.</param>
     public static string WithRules(string rules, CopyContext context, bool isInspected = false)
     {
         string[] first =
@@ -59,7 +60,7 @@ internal sealed class ReplicationLogin(string password)
     /// Creates or corrects the replication role on a primary. The granted functions are those that the manual of
     /// <c>pg_rewind</c> lists, and one for <see cref="WalFetch"/>.
     /// </summary>
-    /// <param name="isSuperuser">Only while a rewind needs a reserved connection.</param>
+    /// <param name="isSuperuser">Makes the role a superuser. Set only while a rewind needs a reserved connection.</param>
     public void KeepRole(Func<string, List<string[]>> query, bool isSuperuser = false)
     {
         var found = query($"""

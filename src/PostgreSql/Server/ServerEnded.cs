@@ -1,4 +1,4 @@
 namespace Ocf.PostgreSql;
 
-/// <summary>The instance has failed. Only the manager may restart it, because it may be under maintenance.</summary>
+/// <summary>Thrown when the server has failed. Only the resource manager may restart it, because the resource may be under maintenance.</summary>
 internal sealed class ServerEnded(string message) : Exception(message);

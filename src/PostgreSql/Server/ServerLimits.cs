@@ -18,7 +18,7 @@ internal static partial class ServerLimits
 
     private static string Names => string.Join(", ", Limits.Select(each => $"'{each.Name}'"));
 
-    /// <summary>The arguments without which this standby refuses to replay the WAL that it has.</summary>
+    /// <summary>Returns the server arguments that raise each limit to the value in the control file. Without them, this standby refuses to replay its WAL.</summary>
     public static string[] Raised(ServerPaths paths)
     {
         var programs = new ServerPrograms(paths);
@@ -32,7 +32,7 @@ internal static partial class ServerLimits
         ];
     }
 
-    /// <summary>The argument without which a recovery cannot have so many prepared transactions, if any.</summary>
+    /// <summary>Returns the server argument that lets a recovery hold that many prepared transactions; none if the configured limit suffices.</summary>
     public static string[] RaisedFor(int preparedTransactions, ServerPaths paths)
     {
         const string name = "max_prepared_transactions";
@@ -49,6 +49,7 @@ internal static partial class ServerLimits
     public static void NoteForBackups(ServerPaths paths, Func<string, List<string[]>> query)
     {
         if (Note().IsMatch(ServerFiles.Read(paths.AutoConfig))) return;
+        // The agent sets a limit either on the command line or in a file of its own folder.
         var chosen = query($"select name, setting, source, sourcefile from pg_settings where name in ({Names})")
             .FindAll(row => row[2] == "command line" || Path.GetDirectoryName(row[3]) == paths.Home)
             .ConvertAll(row => row[..2]);
@@ -66,8 +67,8 @@ internal static partial class ServerLimits
         Func<string, List<string[]>> query, List<string[]> lines) =>
         from row in query($"select name, setting, boot_val from pg_settings where name in ({Names})")
         let running = ServerOptions.NumberOf(row[1]) ?? 0
-        select (row[0], running,
-            ServerOptions.NumberOf(lines.FindLast(it => it[0] == row[0])?[1] ?? row[2]) ?? running);
+        let configured = lines.FindLast(line => line[0] == row[0])?[1] ?? row[2]
+        select (row[0], running, ServerOptions.NumberOf(configured) ?? running);
 
     /// <summary>The limits of the note, as <c>name=value</c>.</summary>
     public static string[] Noted(ServerPaths paths) =>
@@ -80,8 +81,13 @@ internal static partial class ServerLimits
     {
         if (Note().Match(ServerFiles.Read(paths.AutoConfig)) is not { Success: true } note) return;
         var lines = note.Groups["limit"].Captures.Select(each => LineOf(each.Value.Split('='))).Append(note.Value);
-        ServerFiles.Edit(paths.AutoConfig, text => lines.Aggregate(text, (rest, line) =>
-            rest.LastIndexOf(line, StringComparison.Ordinal) is >= 0 and var at ? rest.Remove(at, line.Length) : rest));
+        ServerFiles.Edit(paths.AutoConfig, text => lines.Aggregate(text, RemoveLastOccurrence));
+    }
+
+    private static string RemoveLastOccurrence(string text, string line)
+    {
+        var index = text.LastIndexOf(line, StringComparison.Ordinal);
+        return index >= 0 ? text.Remove(index, line.Length) : text;
     }
 
     private static string LineOf(string[] setting) => $"{setting[0]} = '{setting[1]}'\n";

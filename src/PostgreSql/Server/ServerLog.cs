@@ -15,6 +15,7 @@ internal static class ServerLog
         _ = Libc.Write(descriptor: 2, bytes, (nuint)bytes.Length);
     }
 
+    /// <summary>Logs the step that the copy is about to take.</summary>
     public static void Write(CopyStep step, CopyContext context)
     {
         Write(step switch

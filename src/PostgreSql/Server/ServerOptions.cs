@@ -69,10 +69,14 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     /// The lines for <c>pg_hba.conf</c>. Continued lines are joined, because they could not carry the agent's trailing
     /// marker.
     /// </summary>
-    public string[] Rules =>
-        valueOf(RulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd() is not "" and var text
-            ? text.Split('\n')
-            : [];
+    public string[] Rules
+    {
+        get
+        {
+            var text = valueOf(RulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd();
+            return text == "" ? [] : text.Split('\n');
+        }
+    }
 
     public string Stanza => Read(StanzaParameter, text => text == "" || Name().IsMatch(text), "a name, such as main");
 
@@ -106,8 +110,10 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         }
     }
 
+    /// <summary>Throws an <c>AgentException</c> if any parameter is invalid.</summary>
     public void Check()
     {
+        // Reading a property validates its parameter.
         _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
         _ = (Wal, Stanza, RestoreCommand, BackupCommand, SslMode);
         if (ServerSettings.NamesIn(Settings).FirstOrDefault(ServerSettings.IsOwned) is { } owned)
@@ -117,6 +123,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
                 + (owned is "port" or "restore_command" ? ", and give the parameter of that name" : ""));
     }
 
+    /// <summary>Parses a non-negative integer; returns null for any other text.</summary>
     public static int? NumberOf(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
@@ -125,16 +132,19 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
 
     private static string[] Split(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 
-    private string? PathOf(ResourceParameter parameter) =>
-        Read(parameter, text => text is "" or ['/', _, ..] && !text.Any(char.IsControl), "an absolute path")
-            is not "" and var path
-            ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))
-            : null;
+    /// <summary>Returns the normalized path; null if the parameter is not set.</summary>
+    private string? PathOf(ResourceParameter parameter)
+    {
+        var path = Read(parameter, text => text is "" or ['/', _, ..] && !text.Any(char.IsControl), "an absolute path");
+        return path == "" ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+    }
 
-    private string Read(ResourceParameter parameter, Func<string, bool> isRight, string right) =>
-        valueOf(parameter) is var text && isRight(text)
-            ? text
-            : throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' must be {right}");
+    private string Read(ResourceParameter parameter, Func<string, bool> isRight, string right)
+    {
+        var text = valueOf(parameter);
+        if (isRight(text)) return text;
+        throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' must be {right}");
+    }
 
     [GeneratedRegex(@"^[\w.-]{1,63}\z")]
     private static partial Regex Name();

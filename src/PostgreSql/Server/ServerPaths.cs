@@ -9,6 +9,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 {
     public const int OldestVersion = 15;
 
+    /// <summary>The version of a layout whose paths name none. It matches every version.</summary>
+    private const int AnyVersion = 0;
+
     /// <summary>
     /// The folder of the agent's own files. It is outside the data directory, whose content a rewind or a copy
     /// replaces.
@@ -38,22 +41,27 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string InHome(string name) => Path.Combine(Home, name);
 
+    /// <summary>Resolves the paths. A parameter wins; what it leaves open is derived from the installed layouts, newest version first.</summary>
     /// <param name="root">A prefix for the system's folders.</param>
     public static ServerPaths Find(CopyContext context, string root = "")
     {
         var options = context.Options;
-        var known = Layouts(root).Where(each => (options.Version ?? each.Version) == each.Version || each.Version == 0)
+        var known = Layouts(root).Where(each => Matches(each.Version, options.Version))
             .OrderByDescending(each => each.Version).ToList();
         if (options.Programs is { } programs) known.RemoveAll(each => each.Paths.Programs != programs);
         var data = options.Data ?? DataNamedIn(options.Config)
             ?? DefaultData(known.ConvertAll(each => each.Paths), context.Resource);
         var version = VersionIn(data) ?? VersionIn(data + ".ocf");
         var defaultValue = known.Find(each => each.Paths.Data == data).Paths;
+        // Prefer the layout that owns the data directory, then one of the data's version, then the newest.
         programs = options.Programs ?? defaultValue?.Programs
-            ?? known.Find(each => (version ?? each.Version) == each.Version || each.Version == 0).Paths?.Programs
+            ?? known.Find(each => Matches(each.Version, version)).Paths?.Programs
             ?? known.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
         var config = options.Config ?? KnownConfig(data) ?? DefaultConfig(data, root);
         return new ServerPaths(programs, data, config);
+
+        static bool Matches(int layoutVersion, int? required) =>
+            required is null || required == layoutVersion || layoutVersion == AnyVersion;
     }
 
     /// <summary>
@@ -110,7 +118,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     /// <summary>
     /// Lists the known installation layouts on this machine. Red Hat's own package has no version in its paths, and is
-    /// listed as version zero. A layout whose package was removed still counts if the agent has run it, because a stop
+    /// listed with <c>AnyVersion</c>. A layout whose package was removed still counts if the agent has run it, because a stop
     /// must find its server.
     /// </summary>
     private static IEnumerable<(int Version, ServerPaths Paths)> Layouts(string root)
@@ -123,7 +131,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
                 (version, new($"{root}/usr/lib/postgresql/{version}/bin", DebianData(version), Config: "")),
                 (version, new($"{root}/usr/pgsql-{version}/bin", $"{root}/var/lib/pgsql/{version}/data", Config: "")),
             })
-            .Append((Version: 0, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", Config: "")))
+            .Append((Version: AnyVersion, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", Config: "")))
             .Where(each => File.Exists($"{each.Paths.Programs}/postgres") || each.Paths.Owner != "");
 
         string DebianData(int version) => DataNamedIn($"{root}/etc/postgresql/{version}/main/postgresql.conf")
@@ -168,6 +176,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .FirstOrDefault(each => (isSettled ? DataNamedAtTopOf(each) : DataNamedIn(each)) == data, own);
     }
 
+    /// <summary>Returns the <c>data_directory</c> that a configuration file or its includes set; null if there is no absolute one.</summary>
     private static string? DataNamedIn(string? config) =>
         config is null ? null : DataIn(ConfigurationText.Read(config));
 

@@ -14,10 +14,16 @@ internal sealed partial record ServerProcess(int Id)
     /// <summary>
     /// The first word of the process title. Empty for a session, whose title begins with the name of a role.
     /// </summary>
-    public string Kind => Title().Match(Read("cmdline")).Groups is var parts
-        && (parts["kind"].Value == Sender || !parts["client"].Success)
-            ? parts["kind"].Value
-            : "";
+    public string Kind
+    {
+        get
+        {
+            var parts = Title().Match(Read("cmdline")).Groups;
+            // Only the titles of sessions and WAL senders name a client.
+            var isSession = parts["client"].Success && parts["kind"].Value != Sender;
+            return isSession ? "" : parts["kind"].Value;
+        }
+    }
 
     public string[] Arguments => Read("cmdline").TrimEnd('\0').Split('\0');
 
@@ -35,7 +41,7 @@ internal sealed partial record ServerProcess(int Id)
 
     /// <summary>
     /// For the startup process: whether it has replayed all available WAL. It closes its segment when it finds no
-    /// further record.
+    /// further record. The state is read again after the open files, because the process may wake up meanwhile.
     /// </summary>
     public bool IsOutOfWal => IsAsleep && FindOpenSegment() is null && IsAsleep;
 
@@ -48,7 +54,7 @@ internal sealed partial record ServerProcess(int Id)
         .Where(each => each.Parent == postmaster).Select(each => new ServerProcess(each.Id))
         .ToLookup(each => each.Kind);
 
-    /// <summary>The data directories in which keepers of that resource run on this machine, by their ids.</summary>
+    /// <summary>Returns the data directory of each keeper process of that resource on this machine, by process id.</summary>
     public static Dictionary<int, string> KeepersOf(string resource)
     {
         Dictionary<int, string> keepers = [];
@@ -62,9 +68,7 @@ internal sealed partial record ServerProcess(int Id)
     public bool Signal(int signal) => Libc.Signal(Id, signal) == 0;
 
     /// <summary>
-    /// Wakes the process until it has provably left the wait event that it shows, since it may not have been scheduled
-    /// after an earlier signal. Two sleeps are required: it shows the event before it sleeps, so the first proves
-    /// nothing.
+    /// Signals the process until it has provably gone once through its main loop, and so has left the wait event that it showed. An earlier signal is no proof, since the process may not have been scheduled yet. It must fall asleep twice: it shows the event before it sleeps, so the first sleep may still belong to that event.
     /// </summary>
     public bool HasLooped()
     {

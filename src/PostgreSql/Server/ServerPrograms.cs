@@ -36,6 +36,7 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
         var pipe = ChildProcess.NumberOf(written);
         var lines = new List<string>();
         int child;
+        // The pipe becomes the child's standard output and standard error.
         using (written) child = ChildProcess.Start(LaunchOf(command), (pipe, 1), (pipe, 2));
         var kill = cancellation.Register(
             () => ProcessEntry.Signal([child, .. ProcessEntry.Below(child)], ProcessEntry.Kill));
@@ -46,7 +47,8 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
         }
 
         kill.Dispose();
-        if (ChildProcess.ExitCodeOf(ChildProcess.Collect(child).Status) is not 0 and var code)
+        var code = ChildProcess.ExitCodeOf(ChildProcess.Collect(child).Status);
+        if (code != 0)
             throw new ProgramFailure(
                 code,
                 lines.Find(each => each.Contains("error: "))

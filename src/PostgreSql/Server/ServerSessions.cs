@@ -6,7 +6,7 @@ namespace Ocf.PostgreSql;
 /// Holds the keeper's SQL session, and probes whether the server admits new ones. A login blocks while a catalog is
 /// locked, which on a standby may last until its promotion, so the probes run in the background.
 /// </summary>
-/// <param name="open">Opens a session with that timeout, as a WAL sender if asked.</param>
+/// <param name="open">Opens a session with that timeout. If its second argument is true, the session is a WAL sender.</param>
 internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> open) : IDisposable
 {
     private static readonly TimeSpan ProbePause = TimeSpan.FromSeconds(5), RetryPause = TimeSpan.FromSeconds(1);
@@ -16,9 +16,11 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     private SqlSession? _session;
     private Task<SqlSession>? _probe;
     private string _lastRefusal = "";
+
+    /// <summary>When the first ping since the last answer began, as a <c>Stopwatch</c> timestamp; null after an answer.</summary>
     private long? _silentSince;
 
-    /// <summary>Why the server admits no session; empty if that is not known to be so.</summary>
+    /// <summary>Why the server admits no new session; empty if no refusal is known.</summary>
     public string Refusal => _probe is { IsCompleted: false } && _sinceProbe.Elapsed > SlowAnswer
         ? "a login hangs, as when a catalog is locked"
         : _lastRefusal;
@@ -42,12 +44,17 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
             _probe = null;
             _lastRefusal = probe.Exception?.InnerException?.Message ?? "";
             if (probe.Exception?.InnerException is ServerEnded ended) throw ended;
-            // The older session has its catalogs cached, and so outlasts more locks.
-            if (probe.IsCompletedSuccessfully && (_session ??= probe.Result) != probe.Result) probe.Result.Dispose();
+            if (probe.IsCompletedSuccessfully)
+            {
+                // Keep an older session: it has its catalogs cached, so fewer locks can block it.
+                _session ??= probe.Result;
+                if (_session != probe.Result) probe.Result.Dispose();
+            }
         }
 
-        if (_probe is not null || (_sinceProbe.IsRunning && _sinceProbe.Elapsed < (IsOpen ? ProbePause : RetryPause)))
-            return;
+        if (_probe is not null) return;
+        var interval = IsOpen ? ProbePause : RetryPause;
+        if (_sinceProbe.IsRunning && _sinceProbe.Elapsed < interval) return;
         _sinceProbe.Restart();
         _probe = Background.Run(PingAndConnect);
     }
@@ -106,6 +113,7 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     public void Dispose()
     {
         Close();
+        // A probe that is still running may yet open a session, which must be closed too.
         _ = _probe?.ContinueWith(
             late => late.Result.Dispose(), CancellationToken.None, TaskContinuationOptions.OnlyOnRanToCompletion,
             TaskScheduler.Default);

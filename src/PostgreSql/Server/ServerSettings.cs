@@ -11,13 +11,13 @@ namespace Ocf.PostgreSql;
 /// Generates the configuration file that the server starts with: first the agent's defaults, then an include of the
 /// operator's unchanged <c>postgresql.conf</c>, then the settings that replication depends on.
 /// </summary>
-/// <param name="Included">See <see cref="OperatorSettings.Usable"/>.</param>
-/// <param name="Upstream">A connection string; empty for none.</param>
+/// <param name="Included">The operator's configuration file to include; see <see cref="OperatorSettings.Usable"/>.</param>
+/// <param name="Upstream">The connection string for the copy to stream from; empty for none.</param>
 /// <param name="Rule">
 /// The synchronous replication rule. A standby's rule names no real standby, so after a manual promotion no commit is
 /// acknowledged.
 /// </param>
-/// <param name="MayRecycle">See <see cref="ArchiveQueue.IsEmpty"/>.</param>
+/// <param name="MayRecycle">False turns <c>wal_recycle</c> off; see <see cref="ArchiveQueue.IsEmpty"/>.</param>
 internal sealed partial record ServerSettings(
     NodeId Self, string Port, string SlotSize, string Included, string Upstream, SyncRule Rule, bool MayRecycle = true)
 {
@@ -57,19 +57,20 @@ internal sealed partial record ServerSettings(
     public string Common { get; init; } = "";
 
     /// <summary>
-    /// Null unless the database has failover slots. Their consumers get no WAL before the standbys on these nodes have
-    /// it, or they would skip the changes that a new primary writes at the same positions.
+    /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of those slots get no WAL before the standbys on these nodes have it, or they would skip the changes that a new primary writes at the same positions.
     /// </summary>
     public NodeSet? Successors { get; init; }
 
-    /// <summary>See <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL meanwhile.</summary>
+    /// <summary>Whether archiving is suspended; see <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL meanwhile.</summary>
     public bool HoldsArchiving { get; init; }
 
+    /// <summary>The value of <c>synchronous_standby_names</c>. No standby is named <c>ocf_nobody</c>, so that name holds all commits.</summary>
     public string StandbyNames => Rule.IsAlone ? ""
         : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
 
     public static string FileOf(ServerPaths paths) => paths.InHome("postgresql.conf");
 
+    /// <summary>Whether the agent controls that setting, so that the operator may not set it.</summary>
     public static bool IsOwned(string name) => Chosen.Contains(name) || Emptied.Contains(name);
 
     /// <summary>The names that the lines of a configuration file set, in lower case.</summary>
@@ -81,11 +82,15 @@ internal sealed partial record ServerSettings(
     /// <summary>The <c>application_name</c> of a standby.</summary>
     public static string NameOf(CopyName copy) => $"ocf_{copy.Node.Index}_{copy.Id:x16}";
 
-    public static CopyName? CopyNamed(string name) =>
-        name.Split('_') is ["ocf", var node, var id] && ServerOptions.NumberOf(node) is < NodeSet.Capacity and { } index
-        && ulong.TryParse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number)
+    /// <summary>The inverse of <c>NameOf</c>. Returns null for any other name.</summary>
+    public static CopyName? CopyNamed(string name)
+    {
+        if (name.Split('_') is not ["ocf", var node, var id]) return null;
+        if (ServerOptions.NumberOf(node) is not { } index || index >= NodeSet.Capacity) return null;
+        return ulong.TryParse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number)
             ? new CopyName(new NodeId((byte)index), number)
             : null;
+    }
 
     /// <summary>Writes the file. It need not be durable, as each start writes it again.</summary>
     public void Write(ServerPaths paths, string stamp)
@@ -101,6 +106,7 @@ internal sealed partial record ServerSettings(
                 .Select(name => (name, "")),
             .. MayRecycle ? [] : new[] { ("wal_recycle", "off") },
         ];
+        // The server reads the file of ALTER SYSTEM last, so comment out its lines that would override the agent.
         ServerFiles.Edit(paths.AutoConfig, text => SettingName().Replace(text, line =>
             owned.Any(each => each.Name.Equals(line.Groups[1].Value, StringComparison.OrdinalIgnoreCase))
                 ? $"# Ocf sets this: {line}"
@@ -114,7 +120,7 @@ internal sealed partial record ServerSettings(
                 : "",
             $"include {Quote(Included)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
             HoldsArchiving ? "archive_command = ''\narchive_library = ''" : "",
-            // An election waits for the replay, which no query may hold up then.
+            // Without an upstream, an election may be waiting for the replay, so no query may delay the replay.
             Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
         ];
         TemporaryFile.Replace(FileOf(paths), file => file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines))));

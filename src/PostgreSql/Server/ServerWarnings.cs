@@ -86,11 +86,11 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     {
         var needed = 2 * (context.Nodes.Length - 1);
         var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
-        return ServerOptions.NumberOf(row[0]) < needed
-            ? $"max_wal_senders is {row[0]}, too few for the other copies: raise it to {needed}, and restart"
-            : row[1] == "0" && context.Settings.Mode == ReplicationMode.Sync && needed > 0
-                ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"
-                : null;
+        if (ServerOptions.NumberOf(row[0]) < needed)
+            return $"max_wal_senders is {row[0]}, too few for the other copies: raise it to {needed}, and restart";
+        return row[1] == "0" && context.Settings.Mode == ReplicationMode.Sync && needed > 0
+            ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"
+            : null;
     }
 
     private string? FullConnections() => ServerSessions.AreUsedUp(query, margin: 0)

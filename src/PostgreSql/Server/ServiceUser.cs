@@ -11,10 +11,11 @@ namespace Ocf.PostgreSql;
 /// that they name.
 /// </summary>
 /// <remarks>
-/// Root stays the saved user id, to reach the node. The kernel drops it in every program that is started.
+/// Root stays the saved user id, so that the agent can still connect to the node's socket. The kernel drops the saved id in every program that is started.
 /// </remarks>
 internal sealed partial class ServiceUser : IDisposable
 {
+    /// <summary>Tells <c>setresuid</c> to leave an id as it is.</summary>
     private const uint Unchanged = uint.MaxValue;
 
     private readonly uint _caller = Libc.EffectiveUser();
@@ -30,13 +31,16 @@ internal sealed partial class ServiceUser : IDisposable
         if (entry == 0)
             throw new AgentException(
                 AgentError.NotInstalled, $"there is no user '{name}': correct 'user', or install PostgreSQL");
-        var (id, group) = unchecked(((uint)Marshal.ReadInt32(entry, idAt), (uint)Marshal.ReadInt32(entry, groupAt)));
+        var id = unchecked((uint)Marshal.ReadInt32(entry, idAt));
+        var group = unchecked((uint)Marshal.ReadInt32(entry, groupAt));
         if (id == 0) throw new AgentException(AgentError.NotConfigured, "'user' is root, which PostgreSQL refuses");
         var user = new ServiceUser(id);
         _ = SetMask(ownerOnly);
         Environment.CurrentDirectory = "/";
         if (user._caller == id) return user;
-        if (JoinGroups(name, group) != 0 || SetGroups(group, group, group) != 0 || SetUsers(id, id, saved: 0) != 0)
+        var hasSwitched =
+            JoinGroups(name, group) == 0 && SetGroups(group, group, group) == 0 && SetUsers(id, id, saved: 0) == 0;
+        if (!hasSwitched)
             throw new AgentException(
                 AgentError.NoPermission, $"the agent cannot become '{name}': run the node as root, or as that user");
         return user;
@@ -52,7 +56,9 @@ internal sealed partial class ServiceUser : IDisposable
         SwitchThread(_caller);
         var result = Connect(socket, address.Buffer.Span, address.Size);
         SwitchThread(_id);
-        if (result == 0 && Libc.SetFlags(socket, Libc.SetStatusFlags, flags: 0) == 0)
+        // Clearing the status flags makes the connected socket blocking.
+        var isConnected = result == 0 && Libc.SetFlags(socket, Libc.SetStatusFlags, flags: 0) == 0;
+        if (isConnected)
             return Task.FromResult<ITransport>(new SocketTransport(new Socket(new SafeSocketHandle(socket, true))));
         _ = Libc.Close(socket);
         return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: no node answers there"));
@@ -65,6 +71,7 @@ internal sealed partial class ServiceUser : IDisposable
     /// </summary>
     private static void SwitchThread(uint effective)
     {
+        // The number of the system call on x86-64, or else on ARM64.
         var setresuid = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 117 : 147;
         if (SystemCall(setresuid, Unchanged, effective, Unchanged) != 0)
             Environment.FailFast($"cannot become user {effective}");

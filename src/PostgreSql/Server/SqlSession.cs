@@ -34,7 +34,12 @@ internal sealed class SqlSession : IDisposable
     public TimeSpan Timeout
     {
         get => TimeSpan.FromMilliseconds(_socket.ReceiveTimeout);
-        set => _socket.ReceiveTimeout = _socket.SendTimeout = (int)value.TotalMilliseconds;
+        set
+        {
+            var milliseconds = (int)value.TotalMilliseconds;
+            _socket.SendTimeout = milliseconds;
+            _socket.ReceiveTimeout = milliseconds;
+        }
     }
 
     /// <summary>
@@ -45,6 +50,7 @@ internal sealed class SqlSession : IDisposable
     {
         using var session = new SqlSession { Timeout = timeout };
         session.Connect(socket);
+        // The SSLRequest message: its length of 8, and the request code 80877103.
         session._socket.Send([0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f], SocketFlags.None, out _);
         if (session.Read(1) is null) throw new IOException("the server does not answer");
     }
@@ -56,6 +62,7 @@ internal sealed class SqlSession : IDisposable
         try
         {
             session.Connect(socket);
+            // The startup message has no type byte. It holds the protocol version, 3.0, and pairs of names and values.
             session.Send(
                 kind: "", $"\0\u0003\0\0user\0{user}\0database\0postgres\0"
                 + (isForReplication ? "replication\0database\0" : "")
@@ -107,6 +114,7 @@ internal sealed class SqlSession : IDisposable
         _socket.Send(message, SocketFlags.None, out _);
     }
 
+    /// <summary>Reads messages until the server is ready for the next query. Each starts with a type byte and a four-byte length that includes itself. The types used here are ReadyForQuery (Z), DataRow (D), ErrorResponse (E) and Authentication (R), whose code zero means success.</summary>
     private List<string[]> ReadRows()
     {
         var rows = new List<string[]>();
@@ -124,16 +132,22 @@ internal sealed class SqlSession : IDisposable
         throw fault ?? new IOException("the server does not answer");
     }
 
+    /// <summary>Reads exactly that many bytes. Returns null if the count is invalid, or the connection ends or times out.</summary>
     private byte[]? Read(int count)
     {
         if (count is < 0 or > MaxMessage) return null;
         var bytes = new byte[count];
-        for (int at = 0, read; at < count; at += read)
-            if ((read = _socket.Receive(bytes.AsSpan(at), SocketFlags.None, out _)) <= 0)
-                return null;
+        var offset = 0;
+        while (offset < count)
+        {
+            var received = _socket.Receive(bytes.AsSpan(offset), SocketFlags.None, out _);
+            if (received <= 0) return null;
+            offset += received;
+        }
         return bytes;
     }
 
+    /// <summary>Parses a two-byte column count, and then each column's four-byte length and text. NULL has the length -1.</summary>
     private static string[] RowOf(ReadOnlySpan<byte> body)
     {
         var row = new string[BinaryPrimitives.ReadUInt16BigEndian(body)];

@@ -26,16 +26,31 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     private readonly ArchiveQueue _queue = new(paths);
     private readonly ArchiveReadBack _readBack = new(paths);
-    private readonly Stopwatch _waiting = new(), _sinceArchived = new();
+
+    /// <summary>Runs while the queue has files.</summary>
+    private readonly Stopwatch _waiting = new();
+
+    /// <summary>The time since the oldest file that waits for the server's archiver has changed.</summary>
+    private readonly Stopwatch _sinceArchived = new();
+
+    /// <summary>For each inherited file that keeps failing, the values of the success counter at which it has failed.</summary>
     private readonly Dictionary<string, HashSet<string>> _doubts = [];
+
     private CancellationTokenSource? _cancellation;
+
+    /// <summary>The background pass that archives the queued files. Its result lists the files that have failed.</summary>
     private Task<List<string>>? _pass;
+
     private Archiver? _atPass;
     private string? _passFault;
+
+    /// <summary>The timeline for which this primary has set up <c>Range</c>; zero on a standby.</summary>
     private int _timeline;
+
+    /// <summary>The oldest waiting file, and the archiver's failure count when it became the oldest.</summary>
     private (string? Name, string Failures) _oldest;
 
-    /// <summary>See <see cref="ServerFacts.Unarchived"/>.</summary>
+    /// <summary>The number of files that wait for a stuck archiver; see <see cref="ServerFacts.Unarchived"/>.</summary>
     public int Unarchived { get; private set; }
 
     /// <summary>The range that a primary publishes; null if it has no archive, or if each copy has its own.</summary>
@@ -52,13 +67,14 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// Does one round of archive upkeep: updates the archived range, and starts a pass over the queue if files are
     /// waiting.
     /// </summary>
+    /// <param name="published">The archived range that the last primary has published, as text.</param>
     /// <param name="reader">Null if the agent has no command that reads the archive.</param>
     public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published, ArchiveTool? reader)
     {
         var isPrimary = local.Server == ServerState.Primary;
         if (_queue.IsEmpty) _waiting.Reset();
         else _waiting.Start();
-        if (reader is not null) _readBack.Advance(reader, (_cancellation ??= new()).Token);
+        if (reader is not null) _readBack.Advance(reader, EnsureCancellationToken());
         // Until a standby streams, it cannot tell which of its WAL is abandoned.
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
         var archiver = Archiver.Read(query);
@@ -82,16 +98,17 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (isPrimary && Range is { } range) Range = Extend(range, history, local.Position, archiver.SegmentSize);
         KeptFrom = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
-        // Force a segment switch, because an idle server would never show that the archive works.
-        if (isPrimary && Range is not null && _queue.Ready is []
-            && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals))
+        // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So force a segment switch.
+        var needsSegmentSwitch = isPrimary && Range is not null && _queue.Ready is []
+            && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals);
+        if (needsSegmentSwitch)
             query("begin; select pg_current_xact_id(); commit; select pg_switch_wal()");
         var pass = new ArchivePass(
             paths, history, archiver.SegmentSize, Range, archiver.Command, isPrimary && archiver.Mode != "off")
         {
             System = local.System, Archive = reader,
         };
-        var cancellation = (_cancellation ??= new()).Token;
+        var cancellation = EnsureCancellationToken();
         _pass = Background.Run(() => pass.Run(cancellation));
         _atPass = archiver;
     }
@@ -110,6 +127,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         Unarchived = 0;
     }
 
+    private CancellationToken EnsureCancellationToken()
+    {
+        _cancellation ??= new();
+        return _cancellation.Token;
+    }
+
     private string? FindUnconfirmed() => ServerFiles.EntriesOf(_queue.Refused) is [var file, ..]
         ? $"the archive has refused {file}, and may lack it: "
             + "archive that file unless it has an equal one, and delete it"
@@ -123,11 +146,15 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     {
         var ready = _queue.Ready;
         var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
-        if (oldest != _oldest.Name) _sinceArchived.Restart();
-        if (oldest != _oldest.Name) _oldest = (oldest, archiver.Failures);
-        return _sinceArchived.Elapsed > (archiver.Failures != _oldest.Failures ? DefaultWait : LongestWait)
-            ? ready.Length
-            : 0;
+        if (oldest != _oldest.Name)
+        {
+            _sinceArchived.Restart();
+            _oldest = (oldest, archiver.Failures);
+        }
+
+        var hasFailed = archiver.Failures != _oldest.Failures;
+        var timeout = hasFailed ? DefaultWait : LongestWait;
+        return _sinceArchived.Elapsed > timeout ? ready.Length : 0;
     }
 
     /// <summary>Queues what the last primary has not reported as archived, as far back as this copy has it.</summary>
@@ -136,6 +163,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var first = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
         var names = ArchivedRange.NamesBefore(history, segmentSize);
+        // The published range is usable only if it ends on an earlier timeline of this history. The first eight digits of a WAL file's name are its timeline.
         if (Range is not { } last || !history.Ends.SkipLast(1).Any(each => last.To[..8] == $"{each.Timeline:X8}"))
         {
             // A crash can leave a complete segment without any status.
@@ -149,8 +177,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         ServerLog.Write($"the archive may lack the WAL from {last.To} to {lacking} until a former primary returns");
         return new ArchivedRange(found.LastOrDefault(first), found.LastOrDefault(first), Refused: []);
 
-        bool Has(string name) => queued.Contains(name)
-            || (Path.Combine(paths.Wal, name) is var file && File.Exists(file) && ArchiveQueue.IsIntact(file));
+        bool Has(string name)
+        {
+            if (queued.Contains(name)) return true;
+            var file = Path.Combine(paths.Wal, name);
+            return File.Exists(file) && ArchiveQueue.IsIntact(file);
+        }
     }
 
     /// <summary>
@@ -160,15 +192,17 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// </summary>
     private void HandleUnmarkedSegments(TimelineHistory history, ulong segmentSize)
     {
-        var earlier = ServerFiles.EntriesOf(paths.Wal).Where(each => Path.GetFileName(each) is var name
-            && WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline
-            && !_queue.IsDone(name));
+        var earlier = ServerFiles.EntriesOf(paths.Wal).Where(each => IsEarlierAndNotDone(Path.GetFileName(each)));
         var byNeed = earlier.ToLookup(
             each => ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(each))
                 && ArchiveQueue.IsIntact(each),
             each => Path.GetFileName(each));
         _queue.Inherit(byNeed[true]);
         _queue.MarkDone([.. byNeed[false], .. byNeed[true].Except(_queue.Ready)]);
+
+        bool IsEarlierAndNotDone(string name) =>
+            WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline && !_queue.IsDone(name);
+
     }
 
     /// <summary>Advances the end of the range to the first file that is not archived yet.</summary>

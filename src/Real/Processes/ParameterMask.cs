@@ -32,6 +32,7 @@ internal static class ParameterMask
         return masked.ToString();
     }
 
+    /// <summary>Returns the texts to hide for one parameter, each with the mask that replaces it.</summary>
     private static IEnumerable<Value> ValuesOf(string name, string value)
     {
         if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)
@@ -53,6 +54,7 @@ internal static class ParameterMask
         public bool IsAt(string message, int at)
         {
             var rest = message.AsSpan(at);
+            // At the end of a message that may have been truncated, the beginning of the value counts as a match.
             if (!rest.StartsWith(Text)) return message.Length >= ShortestCut && Text.AsSpan().StartsWith(rest);
             return (Mask == ParameterName.Redacted && Text.Length >= ResolvedParameters.MinRedacted)
                 || (IsBoundary(message, at) && IsBoundary(message, at + Text.Length));

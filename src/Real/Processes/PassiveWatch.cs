@@ -12,6 +12,7 @@ internal abstract class PassiveWatch : IDisposable
 
     private volatile bool _isOver;
 
+    /// <summary>Whether the watch has been disposed, or has already reported the disappearance.</summary>
     public bool IsOver => _isOver;
 
     public void Dispose() => _isOver = true;
@@ -25,7 +26,8 @@ internal abstract class PassiveWatch : IDisposable
         void Run()
         {
             Wait();
-            if (!Interlocked.Exchange(ref _isOver, true)) ended();
+            var wasDisposed = Interlocked.Exchange(ref _isOver, true);
+            if (!wasDisposed) ended();
         }
     }
 

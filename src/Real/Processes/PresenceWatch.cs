@@ -7,6 +7,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class PresenceWatch(Func<bool> isThere) : PassiveWatch
 {
+    /// <summary>The state of a listening socket, as the fourth column of <c>/proc/net/tcp</c> shows it.</summary>
     private const string Listens = "0A";
 
     private volatile bool _wasThere;

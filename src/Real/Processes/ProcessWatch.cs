@@ -10,9 +10,13 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
 {
     protected override void Wait()
     {
-        int process;
         // A daemon may write its file a moment after its agent has ended.
-        while ((process = Open()) < 0 && !IsOver) Thread.Sleep(PauseMilliseconds);
+        var process = Open();
+        while (process < 0 && !IsOver)
+        {
+            Thread.Sleep(PauseMilliseconds);
+            process = Open();
+        }
         while (process >= 0)
         {
             if (!IsOver && !HasEnded(process, PauseMilliseconds)) continue;
@@ -22,7 +26,7 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
         }
     }
 
-    /// <summary>The descriptor of the process; negative if the file names no live one.</summary>
+    /// <summary>Returns a pidfd for the process in the pid file, or a negative number if the file names no live process.</summary>
     private int Open()
     {
         // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a

@@ -21,6 +21,9 @@ internal sealed class RunningChild
 
     private const int BusyAttempts = 50;
 
+    /// <summary>The value of <c>_signalled</c> once SIGKILL has been sent. It is 0 at first, and 1 after SIGTERM.</summary>
+    private const int KillSent = 2;
+
     private readonly CappedOutput _output;
     private readonly CappedOutput _error;
     private readonly byte[] _input;
@@ -66,6 +69,7 @@ internal sealed class RunningChild
     public static RunningChild? TryStart(
         ChildSpec spec, Func<int, int, int> signal, TimeProvider time, out string reason)
     {
+        // Three pipes, for standard input, output and error. Each has its read end first, and then its write end.
         Span<int> ends = stackalloc int[6];
         ends.Fill(-1);
         reason = "";
@@ -133,7 +137,7 @@ internal sealed class RunningChild
     public bool EnforceDeadline()
     {
         if (_time.GetTimestamp() < _deadline) return false;
-        if (_signalled == 2) return true;
+        if (_signalled == KillSent) return true;
         _ = _signal(-_process, _signalled == 0 ? Libc.Terminate : Libc.Kill);
         _signalled++;
         _hasTimedOut = true;
@@ -147,7 +151,7 @@ internal sealed class RunningChild
     public void Kill()
     {
         _ = _signal(-_process, Libc.Kill);
-        _signalled = 2;
+        _signalled = KillSent;
         _deadline = _time.GetTimestamp() + Ticks(Grace);
     }
 
@@ -174,8 +178,10 @@ internal sealed class RunningChild
     {
         var status = Reap();
         ReadLast(buffer);
+        // A wait status has the terminating signal in its low seven bits, and the exit code in its second byte.
         var signal = status & 0x7f;
-        var end = _hasTimedOut ? ChildEnd.TimedOut : signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
+        var endWithoutTimeout = signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
+        var end = _hasTimedOut ? ChildEnd.TimedOut : endWithoutTimeout;
         var code = signal != 0 ? signal : status >> 8 & 0xff;
         return Result(end, code);
     }
@@ -219,7 +225,7 @@ internal sealed class RunningChild
         Error = -1;
     }
 
-    /// <summary>Reads what is there; false at the end of the file.</summary>
+    /// <summary>Reads the available bytes without blocking. Returns false at the end of the file, or on an error.</summary>
     private static bool Drain(int descriptor, CappedOutput into, Span<byte> buffer)
     {
         // Bounded, so that a child that writes without end cannot starve the others.
@@ -234,6 +240,7 @@ internal sealed class RunningChild
         return true;
     }
 
+    /// <summary>Closes the descriptor and returns -1, which the caller stores to mark the pipe as closed.</summary>
     private static int Closed(int descriptor)
     {
         _ = Libc.Close(descriptor);

@@ -38,9 +38,12 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
         var open = line.IndexOf('(');
         var close = line.LastIndexOf(')');
         if (open < 1 || close < open) return null;
+        // The fields after the name: 0 is the state, 1 the parent, 2 the process group, 3 the session, 5 the terminal's foreground group, 17 the number of threads, and 19 the start time.
         var fields = line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        if (fields.Length < 20) return null;
         // A process whose first thread has ended looks dead, while its other threads run.
-        if (fields.Length < 20 || (fields[0] is "Z" or "X" && Number(fields[17]) <= 1)) return null;
+        var hasExited = fields[0] is "Z" or "X" && Number(fields[17]) <= 1;
+        if (hasExited) return null;
         var start = ulong.Parse(fields[19], CultureInfo.InvariantCulture);
         return new ProcessEntry(Number(line[..open]), Number(fields[1]), Number(fields[3]), start)
         {

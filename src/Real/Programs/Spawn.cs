@@ -17,8 +17,13 @@ internal static unsafe partial class Spawn
     // Room for the C library's opaque structures, which are below 400 bytes on all of its platforms.
     private const int OpaqueSize = 1024;
 
+    /// <summary><c>POSIX_SPAWN_SETSID</c>.</summary>
     private const short NewSession = 0x80;
+
+    /// <summary><c>POSIX_SPAWN_SETSIGDEF</c> and <c>POSIX_SPAWN_SETSIGMASK</c>.</summary>
     private const short DefaultSignals = 0x04 | 0x08;
+
+    /// <summary>The number of SIGCHLD.</summary>
     private const int ChildEnded = 17;
 
     /// <summary>SIGHUP, SIGINT and SIGQUIT, which <c>nohup</c> and a shell's background jobs ignore.</summary>
@@ -53,6 +58,7 @@ internal static unsafe partial class Spawn
         return Start(launch, actions, flags: 0, ~TerminalSignals);
     }
 
+    /// <param name="defaults">A bit mask of the signals that get their default action in the child.</param>
     private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
     {
         KeepExitCodes();
@@ -64,6 +70,7 @@ internal static unsafe partial class Spawn
         try
         {
             SetFlags(attributes, (short)(flags | DefaultSignals));
+            // The set is still empty here, so the child starts with no signal blocked.
             SetMask(attributes, signals);
             // Avoid sigfillset: it leaves out two signals, which the C library would then ignore in the child.
             signals[0] = defaults;

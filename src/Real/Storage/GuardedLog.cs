@@ -14,6 +14,7 @@ internal sealed class GuardedLog(string path) : IDisposable
     private StorageGuard _guard = StorageGuard.Unowned;
     private bool _isBroken;
 
+    /// <summary>Locks the file, and replays its requests to restore the state of the guard.</summary>
     /// <exception cref="IOException">Another process serves the file, or it has other content.</exception>
     public async Task RecoverAsync()
     {
@@ -32,7 +33,7 @@ internal sealed class GuardedLog(string path) : IDisposable
         if (length == 0 && _file.Length > 0) throw new IOException($"{path} has other data; name a new file");
         // A line that a crash has torn was never acknowledged.
         _file.SetLength(length);
-        // The last line may be in the page cache only, if its sync failed or never ran.
+        // Write the last line again: it may be in the page cache only, if its sync failed or never ran.
         _file.Position = length - last.Length;
         DurableFile.Write(_file, last);
         DurableFile.SyncEntry(path);
@@ -48,6 +49,7 @@ internal sealed class GuardedLog(string path) : IDisposable
             var request = Encoding.UTF8.GetString(line);
             if (request == "query") return $"ok {_guard}";
             if (_guard.Judge(request, out var next) is { } why) return $"refused: {why}";
+            // The flag stays set if the write throws, so that all later requests are refused.
             _isBroken = true;
             DurableFile.Write(_file, [.. line, (byte)'\n']);
             _guard = next;

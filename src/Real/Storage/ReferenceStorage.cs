@@ -21,11 +21,14 @@ public static class ReferenceStorage
         await log.RecoverAsync().ConfigureAwait(false);
         // This process holds the file's lock, so an existing socket belongs to a dead server.
         using var listener = new UnixListener(SocketOf(file));
+        // Each of these loops serves one connection at a time.
         await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(async _ =>
         {
             while (true)
-                await AnswerAsync(await listener.AcceptAsync(stop).ConfigureAwait(false), log, stop)
-                    .ConfigureAwait(false);
+            {
+                var accepted = await listener.AcceptAsync(stop).ConfigureAwait(false);
+                await AnswerAsync(accepted, log, stop).ConfigureAwait(false);
+            }
         })).ConfigureAwait(false);
     }
 

@@ -8,13 +8,15 @@ namespace Ocf.Real;
 /// issues tokens.
 /// </summary>
 /// <param name="Group">Empty until the first <c>set-group</c>.</param>
+/// <param name="Generation">The newest fencing token that has been accepted.</param>
+/// <param name="Denied">The nodes whose writes are refused.</param>
 internal sealed record StorageGuard(string Group, ulong Generation, IReadOnlyList<string> Denied)
 {
     private const int MaxDenied = 1024;
 
     public static StorageGuard Unowned { get; } = new(Group: "", Generation: 0, Denied: []);
 
-    /// <summary>Judges a request of the form <c>VERB GROUP TOKEN ARGUMENTS</c>.</summary>
+    /// <summary>Checks a request of the form <c>VERB GROUP TOKEN ARGUMENTS</c>.</summary>
     /// <param name="next">The state after the request, if it is obeyed.</param>
     /// <returns>Why the request is refused; null if it is to be obeyed.</returns>
     public string? Judge(string request, out StorageGuard next)
@@ -29,6 +31,7 @@ internal sealed record StorageGuard(string Group, ulong Generation, IReadOnlyLis
         // Compare as serial numbers (RFC 1982), so that a token that has wrapped around still counts as newer.
         if (Group != "" && unchecked((long)(token - Generation)) < 0)
             return string.Create(CultureInfo.InvariantCulture, $"token {token} is older than generation {Generation}");
+        // The denied nodes after this request, or null if the verb is unknown or has the wrong number of arguments.
         var denied = (verb, rest.Length) switch
         {
             ("set-group" or "set-generation", 0) or ("write", > 1) => Denied,

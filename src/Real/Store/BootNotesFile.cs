@@ -32,6 +32,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
 
     public static string PathOf(string socket) => socket + ".notes";
 
+    /// <summary>Replaces the file if the note is complete (<c>IsWhole</c>), and otherwise appends the note to it.</summary>
     public void Write(BootNote note)
     {
         try
@@ -97,8 +98,8 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
             while (file.Position < file.Length)
             {
                 var length = input.ReadInt32();
-                if (length < 0 || length > file.Length - file.Position
-                    || codec.DecodeRecord(input.ReadBytes(length)) is not { } record) return [];
+                if (length < 0 || length > file.Length - file.Position) return [];
+                if (codec.DecodeRecord(input.ReadBytes(length)) is not { } record) return [];
                 records.Add(record);
             }
 

@@ -22,6 +22,7 @@ public sealed class FileDisk : IDisk, IDisposable
     private readonly Action<long> _durable;
     private readonly WireWriter _writer = new();
     private readonly Thread _thread;
+    // Changes are collected in the first list, while the disk's thread writes the second. The thread swaps them for each batch.
     private List<StoreChange> _waiting = [];
     private List<StoreChange> _writing = [];
     private long _waitingBytes;
@@ -49,6 +50,7 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <summary>Called once, on whichever thread noticed, when the disk can no longer be trusted.</summary>
     public event Action<string>? Failed;
 
+    /// <summary>The protocol level at which records are encoded.</summary>
     public int Level
     {
         set => _writer.Level = value;

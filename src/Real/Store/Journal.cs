@@ -73,6 +73,7 @@ internal static class Journal
             at += batch.Length;
         }
 
+        // Search the remaining bytes for a good batch with a higher number, which proves that confirmed data was lost.
         var last = batches.Count == 0 ? 0 : batches[^1].Number;
         for (var later = at + 1; later + BatchHeader <= file.Length; later++)
         {
@@ -99,11 +100,13 @@ internal static class Journal
     {
         if (rest.Length < BatchHeader) return false;
         var length = BinaryPrimitives.ReadInt32LittleEndian(rest[4..]);
+        // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark or the length is damaged), or the mark and the length are valid (so the damage is behind them).
         var isCrcRight = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
         var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == Mark
             && length >= BatchHeader && length <= rest.Length;
         if (!isCrcRight && !isFramed) return false;
         if (!isCrcRight) rest = rest[..length];
+        // Look for a sector of zeros. The first step covers only the bytes up to the next sector boundary of the file.
         for (var size = Sector - at % Sector; rest.Length > 0; size = Sector)
         {
             var sector = rest[..Math.Min(size, rest.Length)];

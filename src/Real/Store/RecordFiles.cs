@@ -86,18 +86,19 @@ internal sealed class RecordFiles : IDisposable
         _buffer.SetLength(0);
         Journal.WriteBatch(_buffer, ++_batch, changes);
         var end = journal.Position + _buffer.Length;
+        // Keep Reserve.Ahead bytes preallocated beyond the end of the journal, topping up once an eighth has been used.
         if (_allocated - end < Reserve.Ahead * 7 / 8
             && FileSpace.TryAllocate(journal.SafeFileHandle, Log, _allocated, end + Reserve.Ahead))
             _allocated = end + Reserve.Ahead;
+        // If the batch does not fit into the preallocated blocks, release the reserve for the duration of the write.
         using (end > _allocated ? Reserve.Lend(isNeeded: true) : default)
             DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
         _allocated = Math.Max(_allocated, end);
         foreach (var change in changes) _records.Apply(change);
         // A new journal reuses the blocks of the old one, so the store can run indefinitely on a disk that stays full.
         var isShort = _allocated - end < Reserve.Ahead * 3 / 4;
-        // Do not release the reserve just to compact, because another program may take the space each time.
-        if (end >= _foldAt && (isShort || (_records.IsOutgrownBy(_snapshotLength + end) && !Reserve.IsNeeded)))
-            Fold(isShort);
+        var shouldFold = end >= _foldAt && (isShort || IsWorthCompacting(end));
+        if (shouldFold) Fold(isShort);
         Reserve.OnWritten(_records.Length, _allocated - _journal.Position);
     }
 
@@ -126,6 +127,10 @@ internal sealed class RecordFiles : IDisposable
 
         if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) OpenJournal();
     }
+
+    /// <summary>Whether the files have outgrown the live records, and can be compacted without the reserve. The reserve is not released just to compact, because another program may take the space each time.</summary>
+    private bool IsWorthCompacting(long journalLength) =>
+        _records.IsOutgrownBy(_snapshotLength + journalLength) && !Reserve.IsNeeded;
 
     private void WriteSnapshot()
     {

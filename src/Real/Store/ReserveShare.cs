@@ -13,6 +13,7 @@ internal sealed class ReserveShare(string folder, int first)
     private long _bytes;
     private int _inodes;
 
+    /// <summary>Whether at least half of the bytes and half of the inodes are reserved.</summary>
     public bool HasHalfOf(long wanted) => 2 * _bytes >= wanted && 2 * _inodes >= Inodes;
 
     /// <summary>Allocates the missing blocks and inodes, as far as there is space.</summary>
@@ -28,6 +29,7 @@ internal sealed class ReserveShare(string folder, int first)
         Directory.CreateDirectory(folder);
         using var file = File.OpenHandle(FileOf(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
         _bytes = Math.Max(_bytes, Libc.AllocatedBytesOf(FileOf(0)));
+        // Try to allocate everything at once. If that fails, take as much as possible in small steps.
         if (FileSpace.TryAllocate(file, folder, _bytes, wanted)) _bytes = Math.Max(_bytes, wanted);
         while (_bytes < wanted && FileSpace.TryAllocate(file, folder, _bytes, _bytes + wanted / Steps))
             _bytes += wanted / Steps;

@@ -50,7 +50,9 @@ internal sealed class SpaceWatch(StoreReserve reserve, Action<DiskMeasured> repo
     private void Measure()
     {
         if (reserve.Measure() is not { } measured) return;
-        if (measured != _last && !(measured.IsRoomy && _last is null or { IsRoomy: true })) report(measured);
+        // Report changes only, and none while the disk has had plenty of space all along.
+        var staysRoomy = measured.IsRoomy && _last is null or { IsRoomy: true };
+        if (measured != _last && !staysRoomy) report(measured);
         _last = measured;
     }
 }

@@ -48,6 +48,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
         return records;
     }
 
+    /// <summary>Reads one record of format 1. Returns null if its tag is unknown.</summary>
     private Record? Read(ref WireReader reader) => reader.UInt() switch
     {
         BootTag => new BootRecord(reader.UInt(), self, [.. configuration.Nodes.Select(node => node.Name)]),

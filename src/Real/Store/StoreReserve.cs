@@ -21,7 +21,7 @@ internal sealed class StoreReserve(string directory)
     private volatile bool _isJournalSpent;
     private DiskMeasured? _last;
 
-    /// <summary>How far the journal is allocated ahead of its end.</summary>
+    /// <summary>How many bytes the journal preallocates beyond its end: a 32nd of the file system, within limits.</summary>
     public long Ahead { get; } = FileSpace.Of(directory).Bytes is > 0 and var bytes
         ? Math.Clamp(bytes / 32, DirectFile.BlockLength, DiskMeasured.ReserveBytes)
         : DiskMeasured.ReserveBytes;
@@ -38,6 +38,7 @@ internal sealed class StoreReserve(string directory)
     /// </summary>
     private long Wanted => Volatile.Read(ref _storeLength) + 2 * Ahead;
 
+    /// <summary>Records the size of the store, and whether half of the journal's preallocated space is used up.</summary>
     /// <param name="left">The bytes that remain preallocated past the end of the journal.</param>
     public void OnWritten(long storeLength, long left)
     {
@@ -77,9 +78,10 @@ internal sealed class StoreReserve(string directory)
             if (_borrowers > 0) return _last is not null && _isJournalSpent ? _last with { HasReserve = false } : _last;
             Try(AllocateShares);
             var hasReserve = !_isJournalSpent && _forStore.HasHalfOf(Wanted - Ahead);
-            return _last = FileSpace.Of(directory) is { Bytes: > 0 } space
+            _last = FileSpace.Of(directory) is { Bytes: > 0 } space
                 ? new DiskMeasured(space.Bytes, space.FreeBytes, space.Files, space.FreeFiles, hasReserve)
                 : null;
+            return _last;
         }
     }
 
@@ -117,12 +119,14 @@ internal sealed class StoreReserve(string directory)
     {
         lock (_lock)
         {
-            if (--_borrowers > 0) return;
+            _borrowers--;
+            if (_borrowers > 0) return;
             Try(() => DurableFile.SyncEntry(Path.Combine(directory, FolderName)));
             Try(AllocateShares);
         }
     }
 
+    /// <summary>Reserves the released space again when it is disposed. The default value does nothing.</summary>
     public readonly struct Loan(StoreReserve? lender) : IDisposable
     {
         public void Dispose() => lender?.EndLoan();

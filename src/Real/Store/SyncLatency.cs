@@ -20,6 +20,7 @@ internal sealed class SyncLatency
         Interlocked.Increment(ref _counts[bucket]);
     }
 
+    /// <summary>Returns the histogram, in which each bucket also counts the samples of all lower buckets.</summary>
     public LatencySummary Read()
     {
         var count = 0L;

@@ -9,7 +9,7 @@ namespace Ocf.Real;
 /// A node's connection to one arbiter. A request opens it if necessary, and the arbiter answers in the order of the
 /// requests. Core decides when to try again.
 /// </summary>
-/// <param name="key">Returns the cluster's present key.</param>
+/// <param name="key">Returns the cluster's current key.</param>
 /// <param name="memory">Persists the arbiter's address, for a start during which the name service is down.</param>
 internal sealed class ArbiterClient(
     ArbiterAddress arbiter, NodeId self, Func<ClusterKey> key, TimeProvider time, HostNames memory) : IDisposable
@@ -34,7 +34,11 @@ internal sealed class ArbiterClient(
     private readonly CancellationTokenSource _ended = new();
     private readonly Queue<(byte[] Frame, TaskCompletionSource<byte[]> Answer)> _pending = new();
     private readonly HostNames _names = new(dataDirectory: null) { Resolver = memory.Resolver };
+
+    // Whether the task that connects and exchanges frames is running. There is at most one.
     private bool _isRunning;
+
+    // The authenticated connection, the key that it uses, and its idle timer. Null while there is no connection.
     private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
 
     // Set if the connection was closed because of a new key, and no pending request had been sent on it. These requests
@@ -50,9 +54,7 @@ internal sealed class ArbiterClient(
     private bool _isDoubted;
     private volatile ClusterKey? _introduced;
 
-    /// <summary>
-    /// Whether the arbiter has stored the current key, along with whether a former key is still in use.
-    /// </summary>
+    /// <summary>Whether the arbiter has accepted a hello that announced the current key. The hello also tells it whether a previous key is still in use.</summary>
     public bool HasPresentKey => ReferenceEquals(_introduced, key());
 
     /// <returns>The answer, or why there is none.</returns>
@@ -140,20 +142,24 @@ internal sealed class ArbiterClient(
         var own = TlsIdentity.Of(present);
         var hello = new ArbiterHello(present.Name, self, own.Fingerprint, present.Former is not null);
         var (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
+        // If the current key was refused, try the previous key and the last accepted one. A hello over such a connection introduces the current key, which is then tried again.
         foreach (var earlier in new[] { present.Former is { } previous ? TlsIdentity.Of(previous) : null, _accepted })
         {
             if (connection is not null || earlier is null || earlier.Fingerprint == own.Fingerprint) continue;
-            (await GreetAsync(earlier, hello).ConfigureAwait(false)).Connection?.Dispose();
+            var introduction = await GreetAsync(earlier, hello).ConfigureAwait(false);
+            introduction.Connection?.Dispose();
             (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
         }
 
         if (connection is null) throw new IOException(refusal);
         _accepted = own;
         _introduced = present;
-        if ((_proven = _connected) is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
+        _proven = _connected;
+        if (_proven is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
         return connection;
     }
 
+    /// <summary>Connects, sends the hello, and returns the connection, or null and the arbiter's reason to refuse.</summary>
     private async Task<(ArbiterConnection? Connection, string Refusal)> GreetAsync(TlsIdentity own, ArbiterHello hello)
     {
         var connection = new ArbiterConnection(await ConnectAsync().ConfigureAwait(false), time);
@@ -204,6 +210,7 @@ internal sealed class ArbiterClient(
         throw new IOException(reason);
     }
 
+    /// <summary>Yields the addresses to try. The last good one comes first, or last if its handshake has just failed.</summary>
     private async IAsyncEnumerable<IPAddress> AddressesAsync()
     {
         if (_proven is not null && !_isDoubted) yield return _proven;

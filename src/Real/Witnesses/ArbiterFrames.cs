@@ -11,6 +11,9 @@ namespace Ocf.Real;
 /// </summary>
 internal static class ArbiterFrames
 {
+    private const int MaxTextLength = 400;
+
+    /// <summary>Encodes the message, or the error text if the message is null.</summary>
     public static byte[] Encode(Message? message, string fault = "")
     {
         if (message is null) return [0, .. Encoding.UTF8.GetBytes(fault)];
@@ -19,14 +22,17 @@ internal static class ArbiterFrames
         return writer.Written.ToArray();
     }
 
-    public static (Message? Message, string Fault) Decode(byte[] frame) =>
-        frame is [0, .. var text] ? (null, TextOf(text))
-        : Composition.Codec.DecodeMessage(frame) is { } message ? (message, "")
-        : (null, "the node and the arbiter do not understand each other; upgrade the older one");
+    /// <summary>Returns the message and an empty text, or null and the error.</summary>
+    public static (Message? Message, string Fault) Decode(byte[] frame)
+    {
+        if (frame is [0, .. var text]) return (null, TextOf(text));
+        if (Composition.Codec.DecodeMessage(frame) is { } message) return (message, "");
+        return (null, "the node and the arbiter do not understand each other; upgrade the older one");
+    }
 
     /// <summary>
     /// Decodes a peer's text, shortened and without control characters, because it is shown in logs and terminals.
     /// </summary>
     public static string TextOf(byte[] bytes) =>
-        string.Concat(Encoding.UTF8.GetString(bytes).Where(letter => !char.IsControl(letter)).Take(400));
+        string.Concat(Encoding.UTF8.GetString(bytes).Where(letter => !char.IsControl(letter)).Take(MaxTextLength));
 }

@@ -15,12 +15,15 @@ internal sealed record ArbiterHello(string Cluster, NodeId Node, string Fingerpr
     public const string Protocol = "ocf-arbiter/1";
 
     /// <returns>Null if the frame is malformed. Extra words are ignored, so that later releases can add some.</returns>
-    public static ArbiterHello? Parse(byte[] frame) =>
-        Encoding.UTF8.GetString(frame).Split(' ') is [Protocol, var cluster, var node, var key, var previous, ..]
-        && IsClusterName(cluster) && TlsIdentity.IsFingerprint(key) && bool.TryParse(previous, out var hasPrevious)
-        && byte.TryParse(node, CultureInfo.InvariantCulture, out var number) && number < NodeSet.Capacity
-            ? new(cluster, new NodeId(number), key, hasPrevious)
-            : null;
+    public static ArbiterHello? Parse(byte[] frame)
+    {
+        var words = Encoding.UTF8.GetString(frame).Split(' ');
+        if (words is not [Protocol, var cluster, var node, var key, var previous, ..]) return null;
+        if (!IsClusterName(cluster) || !TlsIdentity.IsFingerprint(key)) return null;
+        if (!bool.TryParse(previous, out var hasPrevious)) return null;
+        if (!byte.TryParse(node, CultureInfo.InvariantCulture, out var number)) return null;
+        return number < NodeSet.Capacity ? new(cluster, new NodeId(number), key, hasPrevious) : null;
+    }
 
     public static bool IsClusterName(string text) =>
         text.Length is > 0 and < 256 && !text.Any(letter => char.IsWhiteSpace(letter) || char.IsControl(letter));

@@ -60,8 +60,16 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call) => DirectFile.Use(path, disk, file =>
     {
         var identity = ReadIdentity(file);
-        if (call.Identity == identity && call.Erases) Write(file, index: 0, identity = NewIdentity(), Header);
-        else if (call.Identity == identity) Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
+        // Write only if the caller knows the disk's current identity. A new identity invalidates the blocks of all nodes.
+        if (call.Identity == identity && call.Erases)
+        {
+            identity = NewIdentity();
+            Write(file, index: 0, identity, Header);
+        }
+        else if (call.Identity == identity)
+        {
+            Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
+        }
         using var blocks = new AlignedBlocks(NodeSet.Capacity);
         Read(file, blocks.Bytes, Block);
         var sectors = new Payload[NodeSet.Capacity];
@@ -95,6 +103,7 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         file.Write(block, index * Block);
     }
 
+    /// <summary>Returns the content of a node's block, which is empty if the block is all zeros. Reads a damaged block again.</summary>
     private byte[] SectorOf(ISharedDisk file, int node, Span<byte> block, ulong identity)
     {
         for (var reads = 1; block.ContainsAnyExcept((byte)0); reads++)
@@ -136,6 +145,7 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         var last = length / Block * Block - MinBytes;
         for (var next = 0; next <= CheckedBytes; next += MinBytes)
         {
+            // The final round checks the end of the device.
             var at = next < CheckedBytes ? Math.Min(next, last) : last;
             Read(file, part.Bytes, at);
             if (part.Bytes.IndexOfAnyExcept((byte)0) is >= 0 and var found)

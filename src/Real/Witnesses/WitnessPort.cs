@@ -52,7 +52,8 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     /// <summary>Switches to new keys. Connections are reopened only if the keys differ from the current ones.</summary>
     public void Replace(ClusterKey next)
     {
-        if (!next.Known.Select(_key.IndexOf).SequenceEqual(Enumerable.Range(0, _key.Known.Length))) _key = next;
+        var hasSameKeys = next.Known.Select(_key.IndexOf).SequenceEqual(Enumerable.Range(0, _key.Known.Length));
+        if (!hasSameKeys) _key = next;
     }
 
     public void Dispose()
@@ -80,7 +81,10 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     private async Task<Reply> AskAsync(ArbiterCall call)
     {
         if (!_clients.TryGetValue(call.Arbiter, out var client))
-            _clients[call.Arbiter] = client = new ArbiterClient(call.Arbiter, self, () => _key, Time, Hosts);
+        {
+            client = new ArbiterClient(call.Arbiter, self, () => _key, Time, Hosts);
+            _clients[call.Arbiter] = client;
+        }
         var (answer, fault) = await client.AskAsync(call.Request).WaitAsync(call.Timeout, Time).ConfigureAwait(false);
         return new ArbiterReply(call.Id, answer, fault);
     }

@@ -14,9 +14,11 @@ internal sealed class QuorumHistory(StateCopies copies)
     // Nodes that were the only one with quorum, and have shared no quorate view since. View ids cannot show this,
     // because the loser of a split pair may have the higher id.
     private NodeSet _survivors;
+
+    // Nodes whose disk was rolled back to a snapshot, until a peer notices that or could have noticed it.
     private NodeSet _rolledBack;
 
-    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart.
+    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart. They still remember the primary views of process groups from that snapshot.
     private NodeSet _withOldPrimaries;
 
     // The nodes that have had quorum on their current disks, and the subset whose cluster was then founded again
@@ -57,6 +59,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>How often an operator has recovered the cluster, or restored a node.</summary>
     public int Revivals { get; set; }
 
+    /// <summary>Whether an operator has ever recovered the cluster, or restored a node.</summary>
     public bool IsRevived => Revivals > 0;
 
     /// <summary>
@@ -77,7 +80,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>Whether an operator has confirmed any node as off.</summary>
     public bool HasConfirmation { get; private set; }
 
-    /// <summary>Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
+    /// <summary>Predicts which nodes must get quorum. Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
     public DueWinners? Winners { get; private set; }
 
     public bool HasRules => Winners is not null;
@@ -121,6 +124,8 @@ internal sealed class QuorumHistory(StateCopies copies)
         copies.OnNewDisk(node);
     }
 
+    /// <summary>Updates the history after an event of the run.</summary>
+    /// <param name="changed">What the event may have changed.</param>
     public void Check(ITruth truth, Aspect changed)
     {
         if (truth is IExactTruth exact)
@@ -178,18 +183,25 @@ internal sealed class QuorumHistory(StateCopies copies)
     private bool IsNoticed(View view, NodeId node) =>
         view.Newcomers.Contains(node) || (!IsRevived && _witnesses.CanDetect(view, node));
 
+    /// <summary>Records whether a quorate view depends on a rolled-back disk, or on replaced disks.</summary>
     private void CheckDisks(ITruth truth, View view)
     {
+        // A rollback counts only if the incarnation in the view runs on the node's newest disk.
+        const ulong NewestIncarnation = ulong.MaxValue;
         foreach (var node in view.Nodes & _rolledBack)
             copies.HasUnnoticedRollback |= !IsNoticed(view, node)
-                && truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
-        if (view.Newcomers.Where(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
+                && truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, NewestIncarnation);
+
+        // A newcomer may have forgotten what earlier views agreed on. Disk 0 is a node's original one.
+        var onReplacedDisks = view.Newcomers.Where(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0);
+        if (onReplacedDisks.IsEmpty) return;
         var file = truth.Cluster;
-        if (view.Newcomers == view.Nodes && view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
-            _foreign |= _withData - view.Nodes;
-        if (view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
-            copies.HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
-        else if (view.Newcomers == view.Nodes)
+        var hasOnlyNewcomers = view.Newcomers == view.Nodes;
+        var hasAllMembers = view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes);
+        if (hasOnlyNewcomers && hasAllMembers) _foreign |= _withData - view.Nodes;
+        if (hasAllMembers)
+            copies.HasLostMajority |= hasOnlyNewcomers || MostVotes.Have(view.Newcomers, file);
+        else if (hasOnlyNewcomers)
             IsFoundedAnew |= view.Level < FeatureLevel.Identity
                 || truth is not IServiceTruth exact || view.Nodes.Where(exact.HasEvidence).IsEmpty;
     }

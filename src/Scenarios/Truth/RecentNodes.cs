@@ -5,11 +5,15 @@ namespace Ocf.Scenarios;
 /// <summary>Tracks the nodes on which some cause is in force, or has been since the cluster last settled.</summary>
 internal sealed class RecentNodes(Settling settling)
 {
+    // By node index: when the cause last ended there, including the time for which it lingers, in ticks.
     private long[] _until = [];
+
+    // The nodes on which the cause has ended, and may still count.
     private NodeSet _ended;
 
     public NodeSet InForce { get; private set; }
 
+    /// <summary>The nodes on which the cause still counts. Reading this drops those on which it ended before the cluster last settled.</summary>
     public NodeSet Nodes
     {
         get

@@ -23,16 +23,25 @@ public sealed class ResourceTruth(int nodes)
     private const int NotConfigured = 6;
 
     private readonly List<ActiveInterval> _intervals = [];
+
+    // By node index: the daemon's incarnation and the machine's boot in which an action last failed, the number of
+    // failures in that boot, and the boot in which a failure last banned the resource.
     private readonly int[] _failedIn = new int[nodes];
     private readonly int[] _failedSince = new int[nodes];
     private readonly int[] _failuresSince = new int[nodes];
     private readonly int[] _barredSince = new int[nodes];
     private readonly List<BegunStart> _starting = [];
+
+    // When the current outage began (-1 if there is none), and the total length of the earlier ones, in ticks.
     private long _lostAt = -1;
     private long _unavailable;
     private NodeSet _mayRunOn;
     private NodeSet _withoutStorage;
+
+    // The nodes on which a stop or demotion has begun.
     private NodeSet _ending;
+
+    // Whether a live migration has begun since the checkers last ran.
     private bool _hasMigrated;
 
     // True from a start until the same node stops the resource. A start on another node meanwhile is a takeover.
@@ -67,7 +76,11 @@ public sealed class ResourceTruth(int nodes)
     public bool IsDisturbed
     {
         get;
-        set => (field, Disturbances) = (value, Disturbances + (value ? 1 : 0));
+        set
+        {
+            field = value;
+            if (value) Disturbances++;
+        }
     }
 
     /// <summary>How many times <c>IsDisturbed</c> was set.</summary>
@@ -109,6 +122,7 @@ public sealed class ResourceTruth(int nodes)
     /// </summary>
     internal NodeSet Unnoticed { get; set; }
 
+    /// <summary>The node on which the resource last became active.</summary>
     public NodeId? Owner { get; private set; }
 
     public NodeId? PreviousOwner { get; private set; }
@@ -147,6 +161,9 @@ public sealed class ResourceTruth(int nodes)
     internal bool IsBarred(NodeId node, int boot, int threshold) => IsHopeless || _barredSince[node.Index] == boot
         || (threshold > 0 && HasFailedSince(node, boot) && _failuresSince[node.Index] >= threshold);
 
+    /// <summary>Records that an action has failed on the node.</summary>
+    /// <param name="life">The incarnation of the node's daemon.</param>
+    /// <param name="boot">The number of the machine's boot.</param>
     public void Failed(NodeId node, int life, int boot, int exitCode)
     {
         _failuresSince[node.Index] = HasFailedSince(node, boot) ? _failuresSince[node.Index] + 1 : 1;
@@ -229,6 +246,7 @@ public sealed class ResourceTruth(int nodes)
         Lost(node, now);
     }
 
+    /// <summary>Records that the node is known not to run the resource, so that a start elsewhere is safe.</summary>
     public void Released(NodeId node)
     {
         _mayRunOn -= node;
@@ -281,6 +299,7 @@ public sealed class ResourceTruth(int nodes)
         }
     }
 
+    /// <summary>Resets the values that describe only the last event. Called after the checkers have run.</summary>
     public void Observed()
     {
         TakeoverNow = false;

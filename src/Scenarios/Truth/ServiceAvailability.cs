@@ -32,18 +32,23 @@ internal sealed class ServiceAvailability
 
     public ServiceHistory HistoryOf(string service)
     {
-        if (!_histories.TryGetValue(service, out var history)) _histories[service] = history = new ServiceHistory();
+        if (_histories.TryGetValue(service, out var history)) return history;
+        history = new ServiceHistory();
+        _histories[service] = history;
         return history;
     }
 
     public bool IsServed(string service) => !HistoryOf(service).Nodes.IsEmpty;
 
+    /// <summary>Updates the histories of the services that the last event may have affected.</summary>
     public void Observe(ITruth truth, Aspect changed)
     {
         _truth = truth;
         var isNew = !ReferenceEquals(_cluster, truth.Cluster);
         if (isNew) Load(truth.Cluster);
-        var haveNodesChanged = (isNew || (changed & (Aspect.Machines | Aspect.Scenario)) != 0) && RefreshNodes();
+        var mustRefreshNodes = isNew || (changed & (Aspect.Machines | Aspect.Scenario)) != 0;
+        var haveNodesChanged = false;
+        if (mustRefreshNodes) haveNodesChanged = RefreshNodes();
         _locks?.Observe();
         if (isNew || haveNodesChanged)
         {
@@ -54,6 +59,8 @@ internal sealed class ServiceAvailability
         if ((changed & Aspect.Resources) != 0) RecordUsersOf(truth.ChangedResources);
         foreach (var service in _usersOfDlm) Record(service);
         if ((changed & OfCommands) == 0) return;
+
+        // A command can end an outage, because a service that is no longer wanted does not count as down.
         foreach (var service in Services)
             if (HistoryOf(service.Id).DownSince is not null)
                 Record(service);
@@ -80,10 +87,12 @@ internal sealed class ServiceAvailability
     {
         var known = Truth.Resource(resource.Index);
         var holders = known.ActiveOn & _connected;
+        // An address that is active on too many connected nodes is usable on none.
         if (holders.Count > resource.MaxActive && resource.IsAddress) return NodeSet.Empty;
         if (role == Role.Started || !resource.IsPromotable) return known.ServingOn;
         var primaries = Truth.Promotion(resource.Index);
         if (role == Role.Unpromoted) return known.ServingOn - primaries.ActiveOn;
+        // The primary of a database serves only while it acknowledges commits.
         var committing = (Truth as IServiceTruth)?.Database(resource.Index)?.Acknowledging ?? primaries.ActiveOn;
         return known.ServingOn & primaries.ServingOn & committing;
     }
@@ -96,6 +105,7 @@ internal sealed class ServiceAvailability
             var need = replica.Needs[i];
             var providers = NodeSet.Empty;
             for (var j = 0; j < need.AnyOf.Count; j++) providers |= NodesOf(need.AnyOf[j]);
+            // A local dependency must run on the serving node. Any other must only run somewhere.
             if (need.IsLocal || providers.IsEmpty) nodes &= providers;
         }
 

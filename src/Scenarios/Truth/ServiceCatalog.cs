@@ -25,6 +25,7 @@ internal sealed class ServiceCatalog
 
     private ServiceCatalog(ClusterConfiguration cluster)
     {
+        // A part is the first members of a group in a role: what a constraint refers to, and what a service needs.
         _partsByName = cluster.Groups.SelectMany(NamesOf).ToLookup(each => each.Name, each => each.Part);
         _needsByGroup = cluster.Colocations.SelectMany(NeedsOf).Concat(cluster.Orders.SelectMany(NeedsOf))
             .ToLookup(each => each.Group, each => (each.DependentRole, each.Need));
@@ -80,11 +81,12 @@ internal sealed class ServiceCatalog
     /// </summary>
     private IEnumerable<(int Group, Role DependentRole, ServiceNeed Need)> NeedsOf(OrderConstraint order)
     {
-        if (order is not
-            {
-                Kind: OrderKind.Mandatory, Symmetrical: true, FirstAction: "start" or "promote",
-                ThenAction: "start" or "promote",
-            }) return [];
+        var isStrictStartOrder = order is
+        {
+            Kind: OrderKind.Mandatory, Symmetrical: true, FirstAction: "start" or "promote",
+            ThenAction: "start" or "promote",
+        };
+        if (!isStrictStartOrder) return [];
         var need = NeedOf(order.Firsts, RoleAfter(order.FirstAction), isLocal: false);
         return _partsByName[order.Then].Select(part => (part.Group.Index, RoleAfter(order.ThenAction), need));
     }
@@ -96,6 +98,7 @@ internal sealed class ServiceCatalog
                select part with { Role = role is Role.Promoted or Role.Unpromoted ? role : Role.Started },
         ], isLocal);
 
+    /// <summary>Returns the addresses that the colocation ties to a service, each with the role that it follows.</summary>
     private IEnumerable<(string Service, Role PrimaryRole, RunningPart Address)> AddressesOf(
         ColocationConstraint colocation) =>
         from address in _partsByName[colocation.Dependent]
@@ -122,6 +125,7 @@ internal sealed class ServiceCatalog
     /// </summary>
     private ServiceReplica ReplicaOf(RunningPart own)
     {
+        // The first entry is the part itself. It only starts the search, and is left out of the result.
         List<ServiceNeed> needs = [new([own], IsLocal: true)];
         var seen = new HashSet<ServiceNeed>();
         for (var i = 0; i < needs.Count && needs.Count <= MostNeeds; i++)

@@ -15,4 +15,5 @@ internal readonly record struct RunningPart(ResourceGroup Group, int MemberCount
 internal sealed record ServiceNeed(IReadOnlyList<RunningPart> AnyOf, bool IsLocal);
 
 /// <summary>One group of a service, with all that it needs directly or indirectly.</summary>
+/// <param name="Own">The members of the group itself.</param>
 internal sealed record ServiceReplica(RunningPart Own, IReadOnlyList<ServiceNeed> Needs);

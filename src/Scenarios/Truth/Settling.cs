@@ -18,9 +18,15 @@ internal sealed class Settling
     // The recurring monitors under way, and those that have just ended.
     private readonly List<(NodeId Node, int Resource, long Began, long Until)> _monitors = [];
 
+    // How long a decision may be in progress, in ticks.
     private long _memory;
+
+    // The last time at which an agent action ended or a fencing made progress.
     private long _busyUntil;
     private long _fencingSeen;
+
+    // Since when the cluster has been calm (see IsCalm), and since when it has also had all its nodes and no faulty
+    // agent or power switch. Each is null while that does not hold.
     private long? _calmSince;
     private long? _wholeSince;
 
@@ -39,8 +45,10 @@ internal sealed class Settling
 
     private bool IsAgentBroken { get; set; }
 
+    /// <summary>Returns whether something that ended at this time still counts as a cause.</summary>
     public bool IsRecent(long time) => time >= Horizon;
 
+    /// <summary>Sets the time, and moves the horizons forward if the cluster has been calm and idle for long enough.</summary>
     public void Advance(long now)
     {
         if (now == Now) return;
@@ -150,8 +158,7 @@ internal sealed class Settling
         foreach (var node in up)
         {
             if (!truth.Quorate(node) || !truth.IsWell(node) || !truth.HasStorage(node)) return false;
-            if (exact is not null && ((exact.WellSince(node) ?? exact.FaultlessSince(node)) is null
-                || exact.IsLetGo(node))) return false;
+            if (exact is not null && IsImpairedOrLeaving(exact, node)) return false;
             foreach (var other in up - node)
                 if (!truth.AreInContact(node, other))
                     return false;
@@ -161,14 +168,23 @@ internal sealed class Settling
             if (exact?.IsInMaintenance(node) == true)
                 return false;
         foreach (var node in absent)
-            if (exact?.IsLetGo(node) == true
-                    ? properties.ShutdownLock || exact.Detached.Contains(node)
-                    : properties.FencingEnabled && !truth.Fenced(node) && !truth.IsUp(node))
-                return false;
+            if (IsAwaited(truth, node)) return false;
         // Pending fencing is not calm. A node with a watchdog is off long before the others may rely on that, and moves
         // wait until then. A member whose stop has failed may wait for a faulty device.
         foreach (var node in up | absent)
             if ((truth as IServiceTruth)?.FencingDecidedAt(node) is not null) return false;
         return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
+    }
+
+    private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node) =>
+        (truth.WellSince(node) ?? truth.FaultlessSince(node)) is null || truth.IsLetGo(node);
+
+    /// <summary>Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the shutdown lock or by detaching. Any other node that is down must be fenced.</summary>
+    private static bool IsAwaited(ITruth truth, NodeId node)
+    {
+        var properties = truth.Cluster.Properties;
+        if (truth is IExactTruth exact && exact.IsLetGo(node))
+            return properties.ShutdownLock || exact.Detached.Contains(node);
+        return properties.FencingEnabled && !truth.Fenced(node) && !truth.IsUp(node);
     }
 }

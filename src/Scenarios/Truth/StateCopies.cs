@@ -17,9 +17,13 @@ internal sealed class StateCopies(Settling settling)
     // For each node, since when its disk has been able to persist that it has caught up.
     private readonly long?[] _storingSince = new long?[MaxNodes];
 
-    // A restart would find these nodes behind.
+    // The nodes that would be behind after a restart, because their disks may not yet record that they caught up.
     private NodeSet _behind;
+
+    // The nodes whose disk was replaced since the last check.
     private NodeSet _justReplaced;
+
+    // The horizon at the last check. It moves each time that the whole cluster has settled.
     private long _wholeHorizon;
 
     /// <summary>The nodes whose disk was replaced since the whole cluster last settled.</summary>
@@ -41,7 +45,7 @@ internal sealed class StateCopies(Settling settling)
     public bool HasUnnoticedRollback { get; set; }
 
     /// <summary>
-    /// Whether the last applied entry is the furthest of the run, so that invariant S6 has seen any lost commit.
+    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost commit.
     /// </summary>
     public bool IsLogComplete { get; set; }
 
@@ -95,8 +99,8 @@ internal sealed class StateCopies(Settling settling)
 
     /// <summary>
     /// Returns whether the node may rightly wait, because possibly only an absent node has the last commits. That
-    /// happens in a pair, or in a majority that depends on a new data directory. A due winner that has kept its disks
-    /// gets no such exemption.
+    /// happens in a pair, or in a majority that depends on a new data directory. A partition gets no such exemption if
+    /// its nodes that have kept their disks are enough to win by the quorum rules.
     /// </summary>
     public bool WaitsForAbsent(ITruth truth, NodeId node)
     {
@@ -133,7 +137,8 @@ internal sealed class StateCopies(Settling settling)
     private void OnViewInstalled(InstalledView installed, ITruth truth)
     {
         var (node, incarnation, view) = installed;
-        if ((truth is IExactTruth && _currentIn[node.Index] == incarnation) || view.Newcomers == view.Nodes) return;
+        var hasCaughtUp = truth is IExactTruth && _currentIn[node.Index] == incarnation;
+        if (hasCaughtUp || view.Newcomers == view.Nodes) return;
         var meetsPeer = view.Members.Count > 1 && truth.Exemptions.Quorums.MayBePair(truth.Cluster);
         if (meetsPeer || view.Newcomers.Contains(node)) _behind += node;
     }
@@ -144,6 +149,7 @@ internal sealed class StateCopies(Settling settling)
             if (truth.NewlyRaised[i] is (var node, StateApplied { IsFetched: false } applied)
                 && applied.At.Term == truth.ViewOf(node)?.Id.Packed)
                 _currentIn[node.Index] = truth.LifeOf(node);
+        // A node that has caught up stays behind until its disk has been healthy for a token timeout.
         foreach (var node in _behind)
         {
             ref var since = ref _storingSince[node.Index];

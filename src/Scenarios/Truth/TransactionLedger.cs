@@ -8,7 +8,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed class TransactionLedger
 {
+    // The first outcome that was seen for each transaction.
     private readonly Dictionary<string, Fate> _fates = [];
+
+    // When each branch that is in doubt was prepared. A branch is the part of a transaction in one store.
     private readonly SortedDictionary<string, long> _prepared = new(StringComparer.Ordinal);
     private readonly HashSet<string> _committed = [];
     private readonly List<long> _doubts = [];
@@ -40,6 +43,7 @@ public sealed class TransactionLedger
     internal bool IsDomainGivenUp =>
         _prepared.Keys.All(branch => _orphans.Contains(branch) && !_liveDomains.Contains(DomainOf(branch)));
 
+    /// <summary>Records that an operator has given up the cluster's history, and with it the outcomes that it stored.</summary>
     internal void OnHistoryGivenUp()
     {
         _orphans.UnionWith(_prepared.Keys);
@@ -81,6 +85,7 @@ public sealed class TransactionLedger
 
     private static string NameOf(string store, string branch) => $"{branch} in {store}";
 
+    /// <summary>Returns the transaction domain, which is the second field of a branch's id.</summary>
     private static string DomainOf(string branch) => branch.Split('-').ElementAtOrDefault(1) ?? "";
 
     private void End(string store, string branch, bool isCommitted, long now)
@@ -88,12 +93,13 @@ public sealed class TransactionLedger
         _liveDomains.Add(DomainOf(branch));
         if (_prepared.Remove(NameOf(store, branch), out var since)) _doubts.Add(now - since);
         var transaction = branch[..branch.IndexOf(TransactionEntries.Separator)];
-        if (!isCommitted && _orphans.Contains(NameOf(store, branch))
-            && _fates.GetValueOrDefault(transaction) is { IsCommitted: true })
+        var isOrphanRolledBack = !isCommitted && _orphans.Contains(NameOf(store, branch));
+        if (isOrphanRolledBack && _fates.GetValueOrDefault(transaction) is { IsCommitted: true })
             LostOutcome ??= $"{transaction} is committed, and {store} has rolled it back after a recovery";
         else Note(transaction, isCommitted, $"{store} has done so");
     }
 
+    /// <summary>Records the outcome of a transaction, and a violation if it contradicts an earlier one.</summary>
     private void Note(string transaction, bool isCommitted, string because)
     {
         var known = _fates.GetValueOrDefault(transaction) ?? new Fate(isCommitted, because);

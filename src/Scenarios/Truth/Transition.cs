@@ -33,16 +33,18 @@ internal sealed record Transition(int Index, string Name, string Meaning)
     public static IReadOnlyList<Transition> All { get; } =
         [View, Vote, Commit, Change, Promotion, Grant, Detach, Fencing];
 
+    /// <summary>The fact by which a scenario's condition refers to this transition.</summary>
     public Fact Fact => Fact.OfNode(
         Name,
         $"{Name}(alice): in this moment it {Meaning}; simulated nodes only",
         (facts, node) => (facts as ITransitionTruth)?.NodesAt(this).Contains(node));
 
+    /// <summary>Returns the transitions that the condition refers to.</summary>
     public static IEnumerable<Transition> In(Condition? condition) =>
         All.Where(each => condition?.Asks(each.Name) == true);
 }
 
-/// <summary>The facts that only a test environment can provide that sees each step of its nodes.</summary>
+/// <summary>The facts about transitions. Only a test environment that sees each step of its nodes can provide them.</summary>
 internal interface ITransitionTruth
 {
     /// <summary>The nodes that have made that transition in the last event.</summary>

@@ -25,9 +25,13 @@ internal sealed class UnseenNodes
         var members = truth.Nodes - truth.RemoteNodes;
         foreach (var node in members)
         {
+            // The largest incarnation number selects the node's current disk. A new disk remembers nothing.
             var disk = truth.DiskOf(node, ulong.MaxValue);
             if (_members[node.Index] is not { } memory || memory.Disk != disk)
-                memory = _members[node.Index] = new Memory(disk);
+            {
+                memory = new Memory(disk);
+                _members[node.Index] = memory;
+            }
             memory.Check(exact, node);
         }
 
@@ -40,13 +44,17 @@ internal sealed class UnseenNodes
         }
     }
 
-    /// <summary>What a member must know: the nodes seen since its boot, and those that it had lost before.</summary>
+    /// <summary>Models which nodes a member must remember: those seen since its boot, and those that it had lost before.</summary>
     private sealed class Memory(int disk)
     {
         private NodeSet _view;
+
+        // The value that Seen will have after a restart of the daemon, and after a reboot or a clean leave.
         private NodeSet _afterRestart;
         private NodeSet _afterReboot;
         private long _viewAt;
+
+        // Since when the member has been free of faults in its current view. Null if it is faulty or has no view.
         private long? _healthySince;
 
         public int Disk => disk;

@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 internal static class ZoneVotes
 {
     /// <summary>
-    /// Returns 1 if the nodes win the zone, 0 for a tie, and -1 otherwise. The empty zone name means the whole cluster.
+    /// Returns 1 if the nodes win the zone, 0 for a tie, and -1 otherwise. The empty zone name means the whole cluster. A node directly in the zone counts with its votes, and each child zone counts as one vote.
     /// </summary>
     public static int Weigh(NodeSet nodes, ClusterConfiguration cluster, string zone = "")
     {
@@ -22,7 +22,10 @@ internal static class ZoneVotes
             var votes = cluster.Nodes[node.Index].Votes;
             if (path == zone) lead += nodes.Contains(node) ? votes : -votes;
             if (path == zone || counted.Contains(node)) continue;
-            var child = path.IndexOf('/', zone.Length + 1) is > 0 and var end ? path[..end] : path;
+
+            // Zones are paths. The child is this node's path, cut off one level below the zone.
+            var slash = path.IndexOf('/', zone.Length + 1);
+            var child = slash > 0 ? path[..slash] : path;
             lead += Weigh(nodes, cluster, child);
             counted |= NodesIn(child, cluster);
         }
@@ -30,7 +33,7 @@ internal static class ZoneVotes
         return Math.Sign(lead);
     }
 
-    /// <summary>The members of a partition on which the scope of the group, if it has one, lets it run.</summary>
+    /// <summary>Returns the members of a partition on which the group may run. A group with a quorum scope runs only in that zone, and only if the partition wins the zone, or ties and has quorum.</summary>
     public static NodeSet Admitted(ResourceGroup group, NodeSet members, bool isQuorate, ClusterConfiguration cluster)
     {
         if (!group.IsScoped) return members;

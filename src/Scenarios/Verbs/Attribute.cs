@@ -72,8 +72,11 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     internal override Action Do(IStage stage)
     {
         if (BannedGroup(Name) is { } group)
-            return stage.Targets(Nodes, $"attribute {Name}").Select(node => BanPeers(stage, group, node))
-                .Aggregate(Nothing, (all, each) => all + each);
+        {
+            var liftBans = Nothing;
+            foreach (var node in stage.Targets(Nodes, $"attribute {Name}")) liftBans += BanPeers(stage, group, node);
+            return liftBans;
+        }
         Set(stage, Value, $"gets the attribute {Name}");
         return () => Set(stage, null, $"loses the attribute {Name}");
     }
@@ -154,11 +157,16 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
         if (delay is not null && dampen > SetAttribute.MaxDelay)
             reading.Values.Diagnostics.Error(delay.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
-        if (BannedGroup(name ?? "") is { } id && (content != DefaultValue || isTransient || delay is not null
-            || !reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null })))
-            reading.Error(
-                value.Place, Codes.OutOfBounds,
-                $"'{name}' must name an anonymous promotable clone, and takes no key but 'node'");
+        if (BannedGroup(name ?? "") is { } id)
+        {
+            var hasOtherKeys = content != DefaultValue || isTransient || delay is not null;
+            var isAnonymousPromotable =
+                reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null });
+            if (hasOtherKeys || !isAnonymousPromotable)
+                reading.Error(
+                    value.Place, Codes.OutOfBounds,
+                    $"'{name}' must name an anonymous promotable clone, and takes no key but 'node'");
+        }
         given.Finish();
         return nodes is not null && name is not null ? new Attribute(nodes, name, content, isTransient, dampen) : null;
     }

@@ -12,6 +12,7 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
+    // Returns false once a later change of the same attribute or ticket has superseded this one.
     private readonly Func<bool> _isNewest = stage.Acts.Intents.NoteChangeOf(request.Name.Key);
     private Told? _lastReported;
 
@@ -56,8 +57,11 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
         });
     }
 
+    /// <summary>Adds an outcome to the timeline, unless it is null (success) or repeats the last one.</summary>
     private void Report(Told? response)
     {
-        if (response is not null && response != _lastReported) stage.Report(node: null, _lastReported = response);
+        if (response is null || response == _lastReported) return;
+        _lastReported = response;
+        stage.Report(node: null, response);
     }
 }

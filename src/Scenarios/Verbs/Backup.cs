@@ -26,10 +26,12 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
     internal override void Run(StepRun run, Action done)
     {
         var stage = run.Stage;
+        // Deciding resolves the selector to named nodes.
         var nodes = run.Decide(this).Actions.OfType<Backup>().Single().Nodes.Named;
         if (stage.FindQuorate(each => nodes.Contains(each)) is { } node) stage.Acts.Recovery.Backup(node, End);
         else End("none of the nodes has quorum");
 
+        // A null reason means that the backup succeeded.
         void End(string? why)
         {
             if (!stage.IsRefused(Command, why)) stage.Report("command", node: null, $"'{Command}' is done");

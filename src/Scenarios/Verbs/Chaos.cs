@@ -94,6 +94,7 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
     /// </summary>
     internal override IEnumerable<Verb> Parts(ClusterConfiguration cluster)
     {
+        // A random source that always returns 0 is enough for samples.
         var draw = new ChaosDraw(cluster, _ => 0, TimeSpan.FromSeconds(1));
         return [this, .. Mix.Select(share => share.Kind.Draw(draw).Verb)];
     }

@@ -64,7 +64,8 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     private void Strike()
     {
         // Sometimes power a fenced node back on. Otherwise there would soon be no node left to hit.
-        if (Find(node => !_stage.Facts.HasPower(node)) is { IsEmpty: false } dark && _random.CoinFlip())
+        var dark = Find(node => !_stage.Facts.HasPower(node));
+        if (!dark.IsEmpty && _random.CoinFlip())
             Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, count: 1, _random))));
         var draw = new ChaosDraw(_stage.Cluster, _random.Below, _end - _stage.Now);
         var action = DrawKind().Draw(draw);
@@ -92,9 +93,15 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     }
 
     /// <summary>Returns whether these nodes can continue without the others, assuming that they win a tie.</summary>
-    private bool IsEnough(NodeSet nodes) => _stage.Cluster.Quorum.TwoNode
-        ? nodes.Overlaps(_stage.Cluster.MemberNodes)
-        : MostVotes.Weigh(nodes, _stage.Cluster) >= (_stage.Cluster.Quorum.HasRules ? 0 : 1);
+    private bool IsEnough(NodeSet nodes)
+    {
+        var cluster = _stage.Cluster;
+        if (cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
+
+        // The weight is positive for a majority, and zero for a tie, which only a quorum rule can break.
+        var minWeight = cluster.Quorum.HasRules ? 0 : 1;
+        return MostVotes.Weigh(nodes, cluster) >= minWeight;
+    }
 
     /// <summary>
     /// Like <c>IsEnough</c>, but considers <c>wait-for-all</c>, with which a subset of the members can keep quorum but
@@ -111,8 +118,10 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         foreach (var share in _on) sum += share.Weight;
         var drawn = _random.Below(sum);
         foreach (var share in _on)
-            if ((drawn -= share.Weight) < 0)
-                return share.Kind;
+        {
+            drawn -= share.Weight;
+            if (drawn < 0) return share.Kind;
+        }
         throw new InvariantViolation("no kind was drawn");
     }
 
@@ -133,6 +142,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         done();
     }
 
+    /// <summary>Gives a node that the others can do without a bad link, a slow processor or a slow disk, for the rest of the run.</summary>
     private void Degrade()
     {
         var spare = Find(node => IsEnough(_all - node - _spoilt));
@@ -165,16 +175,18 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         while (core != _all)
         {
             if (CanHaveQuorum(core) && _random.CoinFlip()) break;
-            // Next prefer stores that a crash has only torn, since they are repaired at startup. An empty disk's vote
-            // does not count.
-            var next = sound - core is { IsEmpty: false } first ? first : _all - _spoilt - core;
-            var left = next.IsEmpty ? _all - core : next;
-            core |= NodeChooser.Draw(left, count: 1, _random);
+            // Prefer intact stores. Next prefer stores that a crash has only torn, since they are repaired at startup.
+            // Disks that a fault has damaged come last, since an empty disk's vote does not count.
+            var candidates = sound - core;
+            if (candidates.IsEmpty) candidates = _all - _spoilt - core;
+            if (candidates.IsEmpty) candidates = _all - core;
+            core |= NodeChooser.Draw(candidates, count: 1, _random);
         }
 
         return core;
     }
 
+    /// <summary>Takes each node outside the core away for good, in one of four random ways: powered off, killed, paused or partitioned.</summary>
     private void Abandon(NodeSet core, NodeSet rest)
     {
         var groups = new List<NodeSet> { _all };
@@ -216,7 +228,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         Revive(core);
 
         // A fencing request or a write that will fail may still be in progress, so revive the nodes once more later. A
-        // run that ended before that, with too few nodes up, would say nothing about L1.
+        // run that ended before that, with too few nodes up, would say nothing about invariant L1.
         var hasChecked = false;
         _stage.IsRecoveryPending = () => !hasChecked && !CanHaveQuorum(Find(_stage.Facts.IsUp) & core);
         _stage.After(LastOrders, () =>

@@ -49,6 +49,7 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
             });
         }
 
+        // The end of 'for' starts each node that was running, once it has left.
         return () => stage.StartWhenLeft(running);
     }
 }

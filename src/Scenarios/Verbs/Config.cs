@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator changes something while the cluster runs.</summary>
+/// <summary>A verb with which an operator disables, enables, cleans up, refreshes, reloads or restarts a resource.</summary>
 /// <param name="Subject">
 /// An index in <c>ClusterConfiguration.Groups</c> for <see cref="ConfigChange.Disable"/> and
 /// <see cref="ConfigChange.Enable"/>, and in <c>Resources</c> for the other changes.
@@ -94,6 +94,7 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
     private static Config? Read(VerbReading reading, YamlNode value)
     {
         if (reading.Mapping(value) is not { } config) return null;
+        // Getting a key marks it as known, so that Finish reports only the others.
         foreach (var (word, _) in Changes) config.Get(word);
         config.Finish();
         if (config.Mapping.Entries is not [var (key, about)])
@@ -107,10 +108,11 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         if (reading.For is not null && key.Value is not ("disable" or "enable"))
             reading.Error(key.Place, Codes.Contradiction, $"'{key.Value}' cannot be undone, so it takes no 'for'");
         foreach (var (word, change) in Changes)
-            if (word == key.Value)
-                return (IsAboutResource(change) ? reading.Resource(about) : reading.Group(about)) is { } subject
-                    ? new Config(change, subject)
-                    : null;
+        {
+            if (word != key.Value) continue;
+            var index = IsAboutResource(change) ? reading.Resource(about) : reading.Group(about);
+            return index is { } subject ? new Config(change, subject) : null;
+        }
         return null;
     }
 }

@@ -50,14 +50,14 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
                     new Crash(
                         draw.Node,
                         draw.DownFor(leastMs: 50, mostMs: 500),
-                        draw.Between(0, 3) > 0,
+                        LoseUnsynced: draw.Between(0, 3) > 0,
                         draw.UpTo(leastMs: 100, mostMs: 2_000)), For: null)),
             new("crash", "A machine loses its power and boots again.", Weight: 8, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Crash,
                 draw => new(new Crash(
                     draw.Node,
                     draw.DownFor(leastMs: 500, mostMs: 20_000),
-                    draw.Between(0, 3) > 0,
+                    LoseUnsynced: draw.Between(0, 3) > 0,
                     BootsIn: null), For: null)),
         ],
     };
@@ -85,6 +85,7 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
         {
             stage.Acts.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
             if (DownFor is not { } down) continue;
+            // Decide has replaced the distribution by a fixed time, which First holds.
             stage.After(down.First, () =>
             {
                 if (!stage.Facts.HasPower(node)) stage.Acts.GivePower(node, BootsIn);

@@ -156,6 +156,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     {
         if (ChangesDisk)
         {
+            // Decide has fixed the downtime, which Takes.First holds.
             foreach (var node in Nodes.Named)
                 stage.Acts.ReplaceDisk(node, () => stage.After(Takes.First, () => Restart.SwitchOn(stage, node)), How);
             return Nothing;
@@ -213,7 +214,9 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         reading.ReadFor(disk);
         var nodes = reading.Nodes(disk.Require("node"), "'node'");
         var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
-        var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || Changes(how)
+        var isTimeOptional =
+            how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || Changes(how);
+        var takes = isTimeOptional
             ? reading.Values.Span(disk.Get("takes"), "'takes'") ?? SpanDistribution.Zero
             : reading.ReadSlowDuration(
                 disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
@@ -227,7 +230,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     }
 
     private static ChaosKind Fault(string name, string meaning, int weight, DiskFaultKind how) => new(
-        name, meaning, weight, ChaosNeeds.Nodes, how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
+        name, meaning, weight, ChaosNeeds.Nodes, IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
         verb => verb is DiskFault fault && fault.How == how,
         draw =>
         {

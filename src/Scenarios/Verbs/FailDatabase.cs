@@ -71,6 +71,7 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
 
+    /// <summary>Returns false for a resource that is not a database, and otherwise null for the default rule.</summary>
     internal override bool? HasEffectOn(IFacts facts) =>
         facts is ITruth truth && !truth.Cluster.Resources[Resource].IsDatabase ? false : null;
 
@@ -80,7 +81,12 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         if (stage.Targets(Nodes, fault).IsEmpty) return Nothing;
         stage.Report(Kind.Name, node: null, $"{fault} begins on {stage.Cluster.NamesOf(Nodes.Named)}");
         var end = stage.Acts.BreakDatabase(Nodes.Named, Resource, How);
-        return Lasts == Lasting.AtOnce ? Nothing : end + (() => stage.Report(node: null, new Healed($"{fault} ends")));
+        if (Lasts == Lasting.AtOnce) return Nothing;
+        return () =>
+        {
+            end();
+            stage.Report(node: null, new Healed($"{fault} ends"));
+        };
     }
 
     private static FailDatabase? Read(VerbReading reading, YamlNode value)

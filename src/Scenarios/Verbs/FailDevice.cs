@@ -185,6 +185,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         return device < 0 ? null : new FailDevice(device, how, count, takes) { From = from };
     }
 
+    /// <summary>Returns the agent that the fault requires and the device does not have, or null if the fault is possible.</summary>
     private static string? LackedBy(FencingDevice device, DeviceFaultKind how) => how switch
     {
         DeviceFaultKind.Unshared when !device.IsPoisonPill => "fence_poison_pill",
@@ -194,6 +195,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         _ => null,
     };
 
+    /// <summary>Returns the index of the named device, or -1 if the name is missing or unknown.</summary>
     internal static int FindDevice(VerbReading reading, YamlNode? node)
     {
         if (reading.Values.Scalar(node, "'device'") is not { } id) return -1;
@@ -209,7 +211,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         name, meaning, weight, ChaosNeeds.Switches, isSafe, verb => verb is FailDevice fault && fault.How == how,
         draw => new(
             new FailDevice(
-                draw.Device, how, draw.OneOf<int?>(1, 2, null),
+                draw.Device, how, Count: draw.OneOf<int?>(1, 2, null),
                 how is DeviceFaultKind.Slow or DeviceFaultKind.Late
                     ? draw.UpTo(leastMs: 500, mostMs: 70_000)
                     : SpanDistribution.Zero),

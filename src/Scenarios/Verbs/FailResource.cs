@@ -22,6 +22,7 @@ public sealed record FailResource(
     int? Count,
     SpanDistribution Takes) : DirectVerb
 {
+    /// <summary>The exit code of a monitor that finds the resource stopped (OCF_NOT_RUNNING).</summary>
     private const int NotRunning = 7;
 
     private static readonly (string Word, ResourceFaultKind Value)[] Kinds =
@@ -201,9 +202,12 @@ public sealed record FailResource(
 
     private static AgentAction ReadAction(VerbReading reading, MappingReader fault, ResourceFaultKind how)
     {
-        var node = how == ResourceFaultKind.Die ? fault.Get("action")
-            : IsOfAgent(how) ? fault.Require("action")
-            : null;
+        var node = how switch
+        {
+            ResourceFaultKind.Die => fault.Get("action"),
+            ResourceFaultKind.Report => null,
+            _ => fault.Require("action"),
+        };
         if (how == ResourceFaultKind.Die && node is not null)
             reading.Error(node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
         var action = reading.Values.Word(node, "'action'", AgentAction.Monitor, Actions);

@@ -12,6 +12,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         ("wipe", WitnessFaultKind.Wipe), ("heuristics", WitnessFaultKind.Heuristics),
     ];
 
+    /// <summary>The nodes that the fault affects.</summary>
     public NodeSelector From { get; init; } = NodeSelector.All;
 
     internal static VerbKind Word { get; } = new(
@@ -146,6 +147,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             verb is FailWitness each && each.Fault.How == how,
         draw =>
         {
+            // The empty name means all witnesses.
             var target = NamesIn(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
             var takes = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
             var from = IsByNode(how) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;

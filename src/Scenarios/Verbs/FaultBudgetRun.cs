@@ -31,18 +31,27 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
     private int _lasting;
     private int _repairs;
     private bool _isSplit;
+
+    // The nodes that have been given an empty disk.
     private NodeSet _emptied;
+
+    // Whether some disks may hold a history that the rest of the cluster has given up.
     private bool _hasTwoHistories;
+
+    // The command that disabled a resource, until the final repairs undo it.
     private Config? _disabled;
     private bool _isOver;
     private TimeSpan _lastMove;
+
+    // The last transition, move or boot. The calm time counts from here.
     private TimeSpan _lastUnrest;
 
     private NodeSet Members => _stage.Cluster.MemberNodes;
 
     public void Begin()
     {
-        _lastMove = _lastUnrest = _stage.Now;
+        _lastUnrest = _stage.Now;
+        _lastMove = _lastUnrest;
         if (budget.Mix.Contains(BudgetMove.Rollback))
             Do(new DiskFault(NodeSelector.Of(Members), DiskFaultKind.Snapshot, SpanDistribution.Zero));
         AwaitTransition();
@@ -64,6 +73,7 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
         AwaitTransition();
     }
 
+    /// <summary>Polls, four times in each calm time, whether the cluster is calm or the next move is overdue.</summary>
     private void AwaitCalm() => _stage.After(budget.Calm / 4, () =>
     {
         var now = _stage.Now;
@@ -77,9 +87,14 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
 
     private void OnCalm()
     {
-        if ((_left > 0 && TryMove()) || _lasting > 0) return;
+        if (_left > 0 && TryMove()) return;
+        if (_lasting > 0) return;
+
+        // The budget is spent, or no move is possible, so go on with the final repairs.
         _left = 0;
-        _isOver = _repairs++ == MaxRepairs || !TryRepair();
+        var isOutOfRounds = _repairs == MaxRepairs;
+        _repairs++;
+        _isOver = isOutOfRounds || !TryRepair();
     }
 
     /// <summary>
@@ -94,9 +109,9 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
         if (possible.Count == 0) return false;
         var (kind, targets) = Pick(possible);
         var verb = kind.Make(_stage.Cluster, Pick(targets));
-        if (budget.Mix.Contains(kind)) _left--;
-        else if (--_freeMoves < 0) _left = 0;
-        _isSplit = kind == BudgetMove.Split || (_isSplit && kind != BudgetMove.Rejoin);
+        ChargeBudget(kind);
+        if (kind == BudgetMove.Split) _isSplit = true;
+        else if (kind == BudgetMove.Rejoin) _isSplit = false;
         if (verb is DiskFault { How: not DiskFaultKind.RolledBack } disk) _emptied |= disk.Nodes.Named;
         // Once all disks are empty, the cluster may be founded again, and a snapshot then belongs to another cluster.
         _hasTwoHistories |= kind == BudgetMove.Recovery || (kind == BudgetMove.Rollback && _emptied == Members);
@@ -105,8 +120,24 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
         return true;
     }
 
-    private bool IsAllowed(BudgetMove kind) =>
-        kind == BudgetMove.Rejoin ? _isSplit : kind != BudgetMove.Disable || _disabled is null;
+    /// <summary>Counts a move as a fault or as a free repair. Too many repairs use up the whole budget.</summary>
+    private void ChargeBudget(BudgetMove kind)
+    {
+        if (budget.Mix.Contains(kind))
+        {
+            _left--;
+            return;
+        }
+
+        _freeMoves--;
+        if (_freeMoves < 0) _left = 0;
+    }
+
+    private bool IsAllowed(BudgetMove kind)
+    {
+        if (kind == BudgetMove.Rejoin) return _isSplit;
+        return kind != BudgetMove.Disable || _disabled is null;
+    }
 
     private T Pick<T>(List<T> items) => items.Count == 1 ? items[0] : items[(int)_moves.Below(items.Count)];
 
@@ -145,7 +176,8 @@ internal sealed class FaultBudgetRun(StepRun run, FaultBudget budget, Action don
 
     private void Do(Verb verb, TimeSpan? lasts = null)
     {
-        _lastMove = _lastUnrest = _stage.Now;
+        _lastUnrest = _stage.Now;
+        _lastMove = _lastUnrest;
         _lasting++;
         run.Do(verb, lasts is { } span ? SpanDistribution.Fixed(span) : null, () =>
         {

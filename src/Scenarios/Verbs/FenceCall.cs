@@ -27,6 +27,7 @@ internal sealed class FenceCall(IStage stage, NodeId target, bool isConfirmation
             return;
         }
 
+        // The first request names no incarnation, so the answer carries the newest one, in Life.
         stage.Acts.Ask(node, _request, answer =>
         {
             if (Objection() is { } why) End(CommandStory.NoEffect(Command, why));

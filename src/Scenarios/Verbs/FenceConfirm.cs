@@ -81,13 +81,19 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
                 : null,
         };
         var deadline = stage.Now + Timeout;
+        // Have the condition below evaluated at the deadline, even if nothing else happens then.
         stage.After(Timeout, stage.Changed);
         stage.When(
             () => stage.Now >= deadline || call.Objection() is not null || FindListener() is not null,
             () => call.Send(FindListener() ?? stage.FindQuorate(other => other != node)));
 
-        NodeId? FindListener() => stage.FindQuorate(Lacks)
-            ?? (WithoutQuorum && stage.Cluster.MemberNodes.Where(Lacks) is { IsEmpty: false } any ? any.Lowest : null);
+        NodeId? FindListener()
+        {
+            if (stage.FindQuorate(Lacks) is { } quorate) return quorate;
+            if (!WithoutQuorum) return null;
+            var candidates = stage.Cluster.MemberNodes.Where(Lacks);
+            return candidates.IsEmpty ? null : candidates.Lowest;
+        }
 
         bool Lacks(NodeId other) => stage.Facts.ViewOf(other)?.Contains(node) == false;
     }

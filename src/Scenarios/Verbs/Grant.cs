@@ -53,6 +53,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
+        // The list has one entry for each grant that is in force.
         stage.Acts.Intents.Grants.Add(Ticket);
         Set(stage, AttributeName.Granted);
         return () =>
@@ -68,6 +69,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
     internal Grant Resolve(NodeChooser choose) => IsAnywhere ? this : this with { Nodes = choose.Up(Nodes) };
 
+    /// <summary>Grants the ticket, puts it in standby or revokes it.</summary>
     /// <param name="state">Null revokes the ticket.</param>
     internal void Set(IStage stage, string? state)
     {
@@ -80,7 +82,8 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         if (stage.Cluster.FindArbitrated(Ticket) is not null)
         {
             // Revoking an arbitrated ticket is as clean as a standby, so it serves for both.
-            var lease = new LeaseCommand(stage, command, new(Ticket, state == AttributeName.Granted, IsForced: false));
+            var change = new ChangeTicket(Ticket, state == AttributeName.Granted, IsForced: false);
+            var lease = new LeaseCommand(stage, command, change);
             stage.Report(Kind.Name, node: null, $"an operator {text}");
             if (IsAnywhere) lease.Send(at: null);
             else foreach (var node in stage.Targets(Nodes, command)) lease.Send(node);

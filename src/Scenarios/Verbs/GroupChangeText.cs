@@ -28,16 +28,22 @@ internal static class GroupChangeText
             given.Finish();
             if (index is not { } found) continue;
             var group = reading.Cluster.Groups[found];
-            var known = group.Members.Select(each => each.Id).ToList();
-            var why = changes.Exists(each => each.Id == group.Id) ? "stands twice in 'groups'"
-                : max > 0 && group.CloneOptions is null ? "is no clone, so it takes no 'clone-max'"
-                : members.Intersect(known).Count() < members.Length
-                    ? $"has the members {string.Join(", ", known)}; name each at most once"
-                : null;
+            var why = changes.Exists(each => each.Id == group.Id)
+                ? "stands twice in 'groups'"
+                : FindProblem(group, members, max);
             if (why is null) changes.Add(new GroupChange(group.Id, listed is null ? null : members, max));
             else reading.Error(item.Place, Codes.Contradiction, $"'{group.Id}' {why}");
         }
 
         return changes;
+    }
+
+    /// <summary>Returns why the change does not fit the group, or null. A <c>cloneMax</c> of 0 means that the key is absent.</summary>
+    private static string? FindProblem(ResourceGroup group, string[] members, int cloneMax)
+    {
+        if (cloneMax > 0 && group.CloneOptions is null) return "is no clone, so it takes no 'clone-max'";
+        var known = group.Members.Select(each => each.Id).ToList();
+        var hasUnknownOrRepeated = members.Intersect(known).Count() < members.Length;
+        return hasUnknownOrRepeated ? $"has the members {string.Join(", ", known)}; name each at most once" : null;
     }
 }

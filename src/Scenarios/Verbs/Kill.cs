@@ -55,6 +55,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
         choose.Up(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
 
+    /// <summary>Killing an agent has an effect only if one is running. Null selects the default rule.</summary>
     internal override bool? HasEffectOn(IFacts facts) => Process == KilledProcess.Agent && facts is IExactTruth exact
         ? !Nodes.Named.Where(exact.RunsAgent).IsEmpty
         : null;

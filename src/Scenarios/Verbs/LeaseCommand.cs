@@ -12,6 +12,7 @@ internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket re
 {
     private const int MaxRetries = 15;
 
+    // Returns false once a later command for the same ticket has superseded this one.
     private readonly Func<bool> _isNewest = stage.Acts.Intents.NoteChangeOf($"lease/{request.Ticket}");
 
     /// <param name="at">
@@ -21,8 +22,8 @@ internal sealed class LeaseCommand(IStage stage, string command, ChangeTicket re
     public void Send(NodeId? at, int retries = MaxRetries)
     {
         if (!_isNewest()) return;
-        if ((at ?? stage.FindQuorate(stage.Cluster.MemberNodes.Contains)) is { } node)
-            stage.Acts.Ask(node, request, End);
+        var recipient = at ?? stage.FindQuorate(stage.Cluster.MemberNodes.Contains);
+        if (recipient is { } node) stage.Acts.Ask(node, request, End);
         else End(TicketChange.Refuse("no member has quorum"));
 
         void End(ClientAnswer? answer)

@@ -7,12 +7,15 @@ internal sealed class MixReader(VerbReading reading)
 
     private readonly IReadOnlyList<ChaosKind> _kinds = reading.Context.Verbs.Faults;
 
+    /// <summary>Returns the default mix: each kind that the cluster can have, except those that a scenario must name.</summary>
     public IReadOnlyList<ChaosShare> Everything(bool beyond)
     {
         var mix = new List<ChaosShare>();
         foreach (var kind in _kinds)
-            if ((kind.IsSafe || beyond) && !kind.IsOnRequest && kind.CanHappenIn(reading.Cluster))
-                mix.Add(new ChaosShare(kind, kind.Weight));
+        {
+            var isIncluded = (kind.IsSafe || beyond) && !kind.IsOnRequest;
+            if (isIncluded && kind.CanHappenIn(reading.Cluster)) mix.Add(new ChaosShare(kind, kind.Weight));
+        }
         return mix;
     }
 

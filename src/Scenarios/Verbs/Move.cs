@@ -3,7 +3,7 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// An operator prefers a node for a group, above all scores but minus infinity, until <see cref="Unmove"/>.
+/// A verb with which an operator moves a group to a node, until <see cref="Unmove"/>. The move overrides every score except minus infinity.
 /// </summary>
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 /// <param name="To">The target is the first of these nodes. If there is none, nothing happens.</param>

@@ -65,6 +65,8 @@ internal static class NodeCommands
             // If another step killed the node, leave its restart to that step.
             if (stage.Now > until || (stage.Facts is IExactTruth exact && !exact.IsLetGo(node))) return;
             stage.Acts.Start(node);
+
+            // Keep watching until the deadline, because a leave may still be pending.
             StartWhenLeft(stage, node, until);
         }));
 }

@@ -4,7 +4,7 @@ using Ocf.Resources;
 namespace Ocf.Cli;
 
 /// <summary>The part of one stack's recording that lies between two points at which the cluster had settled.</summary>
-/// <param name="from">Null for the start of the cluster.</param>
+/// <param name="from">The settled point at which this part begins; null for the start of the cluster.</param>
 internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
 {
     public IReadOnlyList<RecordedInstance> Before => from?.Placement ?? [];
@@ -25,6 +25,7 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
 
     public IEnumerable<RecordedOutage> Outages => recording.Outages.Where(each => Has(each.Begin) && Has(each.End));
 
+    /// <summary>Formats a call as its action, followed by the exit code unless that is 0, such as <c>start(1)</c>.</summary>
     public static string TextOf(RecordedCall call) =>
         call.Action + call.ExitCode switch { 0 => "", null => "(killed)", var code => $"({code})" };
 
@@ -47,10 +48,10 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public int CopiesOf(string resource) => After.Count(each => each.Resource == resource);
 
     /// <summary>Returns whether a call for the instance failed, or a monitor found it in an unexpected role.</summary>
-    public bool HasFailed(string resource, string node) => Calls.Any(call => IsFailure(call, resource, node))
-        || CallsOf(resource, node, "monitor").Any(call => call.End <= ActionsOf(resource, node).FirstOrDefault()?.Begin
-            && !Before.Contains(new(resource, node, call.ExitCode == AgentVerdict.RunningPromoted)));
+    public bool HasFailed(string resource, string node) =>
+        Calls.Any(call => IsFailure(call, resource, node)) || MonitorFoundUnexpectedRole(resource, node);
 
+    /// <summary>Returns whether a call for the instance failed before this part of the recording.</summary>
     public bool HasFailedBefore(string resource, string node) =>
         recording.Calls.Any(call => call.Begin < from?.At && IsFailure(call, resource, node));
 
@@ -61,6 +62,11 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     /// <summary>Returns the last agent call for an instance, which may be from an earlier phase.</summary>
     public RecordedCall? LastCallOf(RecordedInstance instance) => recording.Calls.LastOrDefault(
         call => (call.Resource, call.Node) == (instance.Resource, instance.Node) && call.Begin < to.At);
+
+    /// <summary>Returns whether a monitor that ended before the instance's first action reported a state that differs from the placement in <see cref="Before"/>.</summary>
+    private bool MonitorFoundUnexpectedRole(string resource, string node) =>
+        CallsOf(resource, node, "monitor").Any(call => call.End <= ActionsOf(resource, node).FirstOrDefault()?.Begin
+            && !Before.Contains(new(resource, node, call.ExitCode == AgentVerdict.RunningPromoted)));
 
     private static bool IsFailure(RecordedCall call, string resource, string node) =>
         (call.Resource, call.Node) == (resource, node) && call.ExitCode is not (0 or AgentVerdict.RunningPromoted)

@@ -10,10 +10,12 @@ internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
 {
     public IEnumerable<ComparedPhase> Phases()
     {
+        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous phase; the first starts with the cluster, which is written as null.
         RecordedRest? theirs = null, ours = null;
         foreach (var next in Ocf.Rests)
         {
             var same = Pacemaker.Rests.FirstOrDefault(each => (each.Line, each.Run) == (next.Line, next.Run));
+            // Skip a step before which Pacemaker had not settled, or which it reached in another order.
             if (same is null || same.At < theirs?.At) continue;
             yield return new ComparedPhase(
                 ours?.Line ?? 0, ours?.Verb ?? "", new Reaction(Pacemaker, theirs, same), new Reaction(Ocf, ours, next),

@@ -47,6 +47,7 @@ internal static class DemoTimeline
     private static List<DemoFrame> NotableEvents(IEnumerable<DemoFrame> frames) =>
         [.. frames.Where(frame => frame.What is not null && !IsDefault(frame.What, frame.At))];
 
+    /// <summary>Returns whether an event is a new view, the start of a daemon, or the initial power-on.</summary>
     private static bool IsDefault(Happening what, TimeSpan at) => what
         is ViewChanged { IsNew: true } or DaemonChanged { IsRunning: true }
         || (what is PowerChanged { IsOn: true } && at == TimeSpan.Zero);
@@ -98,11 +99,13 @@ internal static class DemoTimeline
 
     private static string ColorOf(DemoNode node) => node switch
     {
-        { HasPower: false } => Legend[3].Color,
-        { IsUp: false } => Legend[2].Color,
-        { IsQuorate: true } => Legend[0].Color,
-        _ => Legend[1].Color,
+        { HasPower: false } => LegendColor("off"),
+        { IsUp: false } => LegendColor("starting"),
+        { IsQuorate: true } => LegendColor("quorate"),
+        _ => LegendColor("no quorum"),
     };
+
+    private static string LegendColor(string state) => Array.Find(Legend, entry => entry.State == state).Color;
 
     private static double X(IReadOnlyList<DemoFrame> frames, TimeSpan at) =>
         Left + (Width - Left - Right) * (at / frames[^1].At);

@@ -53,6 +53,7 @@ internal static class CampaignFile
 
     public static CampaignReport Read(string path) => Read(path, CampaignJson.Format, ReadReport);
 
+    /// <summary>Parses a result file with <c>read</c>. Fails the command unless the file has the expected format and was written by this version of the program.</summary>
     public static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
         Text(json, "format") == format && Text(json, "version") == VersionAction.Version
             ? read(json)
@@ -74,6 +75,7 @@ internal static class CampaignFile
         }
         catch (JsonException fault)
         {
+            // The exception counts from zero, and may have no position.
             var line = fault.LineNumber + 1 ?? 1;
             var column = fault.BytePositionInLine + 1 ?? 1;
             throw new CommandFailure(ExitCode.Usage, $"{path}:{line}:{column}: this is no JSON, or not all of it");

@@ -58,8 +58,9 @@ internal static class CampaignText
             writer.WriteLine(
                 $"  not exhausted: no choice was met with {Words.Count(tally.WithoutChoice, "seed")}; "
                 + "widen --slot or --span, or set --from to a time at which nodes exchange messages");
-        if (tally.Seeds - tally.Exhausted - tally.WithoutChoice is > 0 and var cut)
-            writer.WriteLine($"  not exhausted: a failure or the limit of runs has ended {Words.Count(cut, "seed")}");
+        var cutShort = tally.Seeds - tally.Exhausted - tally.WithoutChoice;
+        if (cutShort > 0)
+            writer.WriteLine($"  not exhausted: a failure or the limit of runs has ended {Words.Count(cutShort, "seed")}");
     }
 
     private static void Write(LimitTally limit, string repeat, Terminal terminal)
@@ -77,11 +78,13 @@ internal static class CampaignText
     private static void Write(ClaimTally claim, Terminal terminal)
     {
         var writer = terminal.Output;
-        var unseen = claim is { Kind: ClaimReport.Sometimes, Seen: 0 };
-        var mark = claim.Failed > 0 ? terminal.Bad("FAILED")
-            : unseen ? terminal.Bad("unseen")
-            : claim is { Kind: not ClaimReport.Sometimes, Undecided: > 0 } ? terminal.Bad("open  ")
-            : Good(claim, terminal);
+        var mark = claim switch
+        {
+            { Failed: > 0 } => terminal.Bad("FAILED"),
+            { Kind: ClaimReport.Sometimes, Seen: 0 } => terminal.Bad("unseen"),
+            { Kind: not ClaimReport.Sometimes, Undecided: > 0 } => terminal.Bad("open  "),
+            _ => Good(claim, terminal),
+        };
         var head = JudgementText.Head(mark, claim.Kind, claim.Judgements, claim.Undecided > 0);
         var share = JudgementText.Share(claim.Judgements);
         writer.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{Numbers(claim)}{share}".TrimEnd());
@@ -103,7 +106,10 @@ internal static class CampaignText
     private static string Good(ClaimTally claim, Terminal terminal) =>
         claim.Kind == ClaimReport.Sometimes ? terminal.Good("seen  ") : terminal.Good("held  ");
 
-    private static string Numbers(ClaimTally claim) => claim.Kind == ClaimReport.Sometimes
-        ? $" (in {Words.Count(claim.Seen, "run")})"
-        : claim.Undecided > 0 ? $" (open in {Words.Count(claim.Undecided, "run")})" : "";
+    private static string Numbers(ClaimTally claim) => claim switch
+    {
+        { Kind: ClaimReport.Sometimes } => $" (in {Words.Count(claim.Seen, "run")})",
+        { Undecided: > 0 } => $" (open in {Words.Count(claim.Undecided, "run")})",
+        _ => "",
+    };
 }

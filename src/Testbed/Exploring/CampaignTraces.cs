@@ -1,8 +1,7 @@
 namespace Ocf.Cli;
 
 /// <summary>
-/// The traces that a search leaves beside its result: one file for each run that is shown because a claim failed in it.
-/// A file has the same name whichever shard wrote it, so all shards can leave theirs in one folder.
+/// Writes the traces of a search beside its result: one file for each failed run that the report shows. A file's name does not depend on the shard that wrote it, so all shards can share one folder.
 /// </summary>
 internal static class CampaignTraces
 {
@@ -16,6 +15,7 @@ internal static class CampaignTraces
                 claim.Replace(failure => Written(folder, name, failure));
     }
 
+    /// <summary>Writes the failure's trace, if it has one, and returns the failure with the file's path instead.</summary>
     private static FoundFailure Written(string folder, string name, FoundFailure failure)
     {
         if (failure.Trace is not { } trace) return failure;

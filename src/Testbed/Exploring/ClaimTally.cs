@@ -68,6 +68,7 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
 /// <summary>A run in which a claim failed.</summary>
 /// <param name="Run">The zero-based index of the run among those of its seed.</param>
 /// <param name="Kind">Such as <c>safety</c>; empty for a bug.</param>
+/// <param name="Repeat">The command that reproduces the run.</param>
 internal sealed record FoundFailure(
     ulong Seed, long Run, decimal AtSeconds, string Kind, string Explanation, string Repeat)
 {

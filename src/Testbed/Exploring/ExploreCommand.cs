@@ -45,6 +45,7 @@ internal static class ExploreCommand
                 search(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
                 parsed.GetValue(jobs), folder is not null);
             var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
+            // A time-limited search gets more seeds than it can finish, so that the time limit ends it.
             var defaultValue = parsed.GetValue(runs) ?? (enough is null ? DefaultRuns : MostSeeds);
             var asked = parsed.GetValue(seed)
                 ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(defaultValue));

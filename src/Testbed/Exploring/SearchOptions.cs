@@ -6,7 +6,11 @@ using Ocf.Sim.Coyote;
 namespace Ocf.Cli;
 
 /// <summary>The search strategy and its parameters, as given on the command line.</summary>
+/// <param name="Slot">Inputs that a node receives within this time may be delivered in any order.</param>
+/// <param name="Depth">For pct, how many inputs must come in a certain order; for Coyote, the scheduler's bound.</param>
 /// <param name="From">The virtual time from which a depth-first search tries orders; null for the first fault.</param>
+/// <param name="Span">For how much virtual time a depth-first search tries orders.</param>
+/// <param name="Orders">The maximum number of orders that a depth-first search tries for one seed.</param>
 internal sealed record SearchOptions(
     string Strategy, TimeSpan Slot, int Depth, TimeSpan? From, TimeSpan Span, int Orders)
 {
@@ -42,9 +46,12 @@ internal sealed record SearchOptions(
     /// Describes the orders that a depth-first search treats as equivalent and tries only once; null for a search that
     /// samples.
     /// </summary>
-    public string? AssumedEqual => Strategy == DepthFirst ? "the orders of inputs of different nodes"
-        : IsExhaustive ? "the orders of inputs of different nodes, and of timers and heartbeats"
-        : null;
+    public string? AssumedEqual => this switch
+    {
+        { Strategy: DepthFirst } => "the orders of inputs of different nodes",
+        { IsExhaustive: true } => "the orders of inputs of different nodes, and of timers and heartbeats",
+        _ => null,
+    };
 
     private bool IsExhaustive => Scheduler == CoyoteScheduler.DepthFirst;
 
@@ -97,8 +104,11 @@ internal sealed record SearchOptions(
         },
         _ => new CoyoteSearch(Slot)
         {
-            Scheduler = Scheduler, Iterations = RunsPerSeed, Depth = Depth,
-            From = IsExhaustive ? From ?? TimeSpan.Zero : TimeSpan.Zero, Span = IsExhaustive ? Span : null,
+            Scheduler = Scheduler,
+            Iterations = RunsPerSeed,
+            Depth = Depth,
+            From = IsExhaustive ? From ?? TimeSpan.Zero : TimeSpan.Zero,
+            Span = IsExhaustive ? Span : null,
             BeginsAtFirstFault = IsExhaustive && From is null,
         },
     };

@@ -53,9 +53,11 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 
     public TimeSpan VirtualTime { get; private set; }
 
-    /// <summary>The sum of a hash of every run, so that the order in which they are added is no part of it.</summary>
+    /// <summary>The sum of the hashes of all runs. A sum does not depend on the order in which runs are added.</summary>
     public ulong Hash { get; private set; }
 
+    /// <summary>Adds the result of one run.</summary>
+    /// <param name="repeat">The command that reproduces the run.</param>
     /// <param name="index">The zero-based index of the run among those of its seed.</param>
     /// <param name="trace">The run's choices, if they are to be kept should it fail.</param>
     public void Add(ulong seed, long index, RunResult run, string repeat, RunTrace? trace = null)
@@ -85,6 +87,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
             sum.Judgements.Add(seed, claim.Invariant);
         }
 
+        // A bug of Ocf itself is listed as the failure of a pseudo-claim.
         if (run.Bug == "") return;
         var bug = new FoundFailure(
             seed, index, JsonText.Seconds(run.VirtualTime), Kind: "", run.Bug.Split('\n')[0], repeat)
@@ -122,6 +125,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Remarks.Add(other.Remarks);
     }
 
+    /// <summary>Merges each limit into the entry at the same position, and keeps the command of the worst seed.</summary>
     /// <param name="limits">In the order of the scenario file.</param>
     public void AddLimits(IEnumerable<(LimitTally Counts, string Repeat)> limits)
     {
@@ -134,7 +138,8 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
             }
 
             var sum = Limits[i].Counts.Plus(counts);
-            Limits[i] = (sum, counts.Count > 0 && sum.WorstSeed == counts.WorstSeed ? repeat : Limits[i].Repeat);
+            var hasWorstSeed = counts.Count > 0 && sum.WorstSeed == counts.WorstSeed;
+            Limits[i] = (sum, hasWorstSeed ? repeat : Limits[i].Repeat);
         }
     }
 
@@ -153,7 +158,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Hash = unchecked(Hash + hash);
     }
 
-    // Finds or adds the tally of a claim. The entry for bugs always stays last, no matter when the first bug is found.
+    /// <summary>Finds or adds the tally of a claim. The entry for bugs always stays last, no matter when the first bug is found.</summary>
     public ClaimTally ClaimFor(string id, string kind, string text, int line)
     {
         foreach (var claim in Claims)

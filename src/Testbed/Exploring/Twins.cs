@@ -48,6 +48,7 @@ internal sealed class Twins(string file, int jobs)
         }
     }
 
+    /// <summary>Reads a child's lines of the form "SEED HASH", and returns the hashes in seed order.</summary>
     private static async Task<ulong[]> ReadAsync(Process process, int runs, Action progress, CancellationToken stop)
     {
         var hashes = new ulong[runs];

@@ -23,6 +23,7 @@ internal static class FailoverCommand
         command.SetAction(async parsed =>
         {
             var folder = Path.GetFullPath(parsed.GetValue(target) ?? ".");
+            // The command runs twice: it launches itself with --inside in a lab's namespaces, and measures there.
             if (parsed.GetValue(inside) is { } lab) return Measure(parsed.GetValue(times), lab, folder, terminal);
             if (LabLauncher.Missing() is { } missing) throw new CommandFailure(ExitCode.Unavailable, missing);
             if (!BenchPlot.HasFonts) throw new CommandFailure(ExitCode.Unavailable, Plots.NoFonts);

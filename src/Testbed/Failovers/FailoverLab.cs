@@ -27,6 +27,7 @@ internal sealed class FailoverLab
         LabRun.Run(lab._scenario, seed: 1, folder, lab.Receive, LogFormat.Json);
         var logs = Directory.EnumerateFiles(Path.Combine(folder, "nodes"), "log", SearchOption.AllDirectories);
         var log = new FailoverLog(logs.SelectMany(File.ReadLines));
+        // Each failover is looked for in the logs between one death and the next.
         var ends = lab._deaths.Skip(1).Select(death => death.At).Append(DateTimeOffset.MaxValue);
         return [.. lab._deaths.Zip(ends, (death, end) => log.Find(death.Node, death.At, end)).OfType<Failover>()];
     }

@@ -27,12 +27,15 @@ internal sealed class FailoverLog
         var order = First(LogEvent.FenceBegun, namesNode: true);
         var off = First(LogEvent.FenceConfirmed, namesNode: true);
         var start = Array.Find(lines, line => line.Fact.Event == LogEvent.ResourceStarted);
-        if (missed is null || view is null || order is null || off is null || start is null) return null;
+        if (missed is null || view is null) return null;
+        if (order is null || off is null || start is null) return null;
         var orderedAt = start.At - start.Fact.Took;
-        if (orderedAt < off.At) orderedAt = off.At; // The agent's time is measured by another clock.
+        // The agent's duration is measured by another clock, so the call can seem to precede the confirmation.
+        if (orderedAt < off.At) orderedAt = off.At;
         return new Failover(
             [missed.At - died, view.At - died, order.At - died, off.At - died, orderedAt - died, start.At - died]);
 
+        // Finds the first such event that has the dead node among its subjects, or the first that does not.
         Line? First(LogEvent what, bool namesNode) =>
             Array.Find(lines, line => line.Fact.Event == what && line.Fact.Subjects.Contains(node) == namesNode);
     }

@@ -4,10 +4,13 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>Three real nodes with one resource, whose agent notes when each of its actions begins and ends.</summary>
+/// <summary>Three real nodes with one resource, whose agent logs when each of its actions begins and ends. The log is the file <c>actions</c>. The resource runs on a node while that node's state file is not empty.</summary>
 internal sealed class TimedCluster : IDisposable
 {
     private const int Nodes = 3;
+
+    /// <summary>The exit code with which the agent's monitor reports that the resource is not running.</summary>
+    private const string NotRunningCode = "7";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
@@ -62,24 +65,33 @@ internal sealed class TimedCluster : IDisposable
     /// <returns>How long that took beyond the time of the agent.</returns>
     public async Task<TimeSpan> MoveAsync(CancellationToken stop)
     {
-        var target = $"n{(Read().Last(each => each.Action == "start").Node[^1] - '0') % Nodes + 1}";
-        var orders = new Cluster(At($"s{_turn++ / Nodes % Nodes + 1}")).Orders;
+        var currentNumber = Read().Last(each => each.Action == "start").Node[^1] - '0';
+        var target = $"n{currentNumber % Nodes + 1}";
+        // One node issues a full round of moves, and then the next node takes over.
+        var issuerNumber = _turn / Nodes % Nodes + 1;
+        _turn++;
+        var orders = new Cluster(At($"s{issuerNumber}")).Orders;
+        // Begin at a random point of the monitor interval.
         await Task.Delay(Interval * (1 + Random.Shared.NextDouble()), stop);
         var began = DateTime.UtcNow;
         await orders.MoveAsync("app", target, stop);
         return await UntilStartedAsync(began, stop);
     }
 
+    /// <summary>Makes the resource fail just after a monitor, by emptying its state file, and waits for the restart. The resource is moved to another node from time to time.</summary>
     /// <returns>How long the restart took beyond one interval and the time of the agent.</returns>
     public async Task<TimeSpan> FailAsync(CancellationToken stop)
     {
-        if (_turn++ % 10 == 0) await MoveAsync(stop);
+        var isMoveDue = _turn % 10 == 0;
+        _turn++;
+        if (isMoveDue) await MoveAsync(stop);
         var node = (await UntilAsync(all => all[^1].Action == "monitor", stop))[^1].Node;
         var failed = DateTime.UtcNow;
         await File.WriteAllTextAsync(At($"{node}.state"), "", stop);
         var actions = await UntilAsync(all => all.Any(each => each.Action == "start" && each.Began > failed), stop);
-        var noticed = Array.FindLastIndex(actions, each => each.Code == "7");
-        return await UntilStartedAsync(actions[noticed - 1].Ended, stop) - Interval;
+        var noticed = Array.FindLastIndex(actions, each => each.Code == NotRunningCode);
+        var lastGoodMonitor = actions[noticed - 1];
+        return await UntilStartedAsync(lastGoodMonitor.Ended, stop) - Interval;
     }
 
     public void Dispose()
@@ -99,15 +111,26 @@ internal sealed class TimedCluster : IDisposable
         bool IsNext(Run run) => run.Action == "start" && run.Began > since;
         var actions = await UntilAsync(all => all.Any(IsNext), stop);
         var end = actions.First(IsNext).Ended;
-        return actions.Where(each => each.Ended > since && each.Ended <= end)
-            .Aggregate(end - since, (rest, each) => rest - (each.Ended - (each.Began > since ? each.Began : since)));
+        var overhead = end - since;
+        foreach (var call in actions.Where(each => each.Ended > since && each.Ended <= end))
+        {
+            var countedFrom = call.Began > since ? call.Began : since;
+            overhead -= call.Ended - countedFrom;
+        }
+
+        return overhead;
     }
 
+    /// <summary>Polls the agent's log until its calls satisfy a condition, and returns them.</summary>
     private async Task<Run[]> UntilAsync(Func<Run[], bool> holds, CancellationToken stop)
     {
-        for (var end = DateTime.UtcNow + Timeout; DateTime.UtcNow < end; await Task.Delay(Interval / 4, stop))
-            if (Read() is var all && holds(all))
-                return all;
+        var deadline = DateTime.UtcNow + Timeout;
+        while (DateTime.UtcNow < deadline)
+        {
+            var actions = Read();
+            if (holds(actions)) return actions;
+            await Task.Delay(Interval / 4, stop);
+        }
         throw new CommandFailure(ExitCode.ClaimFailed, "the resource was not started within a minute");
     }
 

@@ -21,10 +21,15 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
     /// </summary>
     private static readonly TimeSpan CoolDown = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>One reusable buffer for each message in flight, so the length is the effective window.</summary>
     private readonly byte[]?[] _buffers = new byte[Math.Clamp(MaxBytesInFlight / size, 1, window)][];
     private readonly List<TimeSpan> _delays = [];
     private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>When sending began; zero before that.</summary>
     private long _start;
+
+    /// <summary>The number of messages that came back during the measurement.</summary>
     private long _measured;
     private long _sent;
     private long _received;
@@ -37,6 +42,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         {
             try
             {
+                // The handler processes the events. Reading only detects that the membership has ended or failed.
                 await await Task.WhenAny(_over.Task, place.ReadAsync(stop).CountAsync(stop).AsTask());
             }
             finally
@@ -52,13 +58,18 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
 
     private void Receive(Group place, GroupEvent groupEvent)
     {
+        // Own is this client's member of the group, and is null until the client has joined.
         if (_start == 0 && place.Own is not null) Begin(place);
         if (groupEvent is not GroupMessage message || !ReferenceEquals(message.From, place.Own)) return;
         var now = Stopwatch.GetTimestamp();
         var measured = Stopwatch.GetElapsedTime(_start, now) - WarmUp;
         if (measured > time + CoolDown) _over.TrySetResult();
-        if (measured >= TimeSpan.Zero && measured < time && _measured++ < MaxDelays)
-            _delays.Add(Stopwatch.GetElapsedTime(BitConverter.ToInt64(message.Content.Span), now));
+        if (measured >= TimeSpan.Zero && measured < time)
+        {
+            _measured++;
+            if (_measured <= MaxDelays)
+                _delays.Add(Stopwatch.GetElapsedTime(BitConverter.ToInt64(message.Content.Span), now));
+        }
         Volatile.Write(ref _received, _received + 1);
         if (rate == 0 && !_over.Task.IsCompleted) SendUpTo(place, long.MaxValue);
     }
@@ -74,8 +85,11 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
     {
         try
         {
-            for (; !_over.Task.IsCompleted; Thread.Sleep(1))
+            while (!_over.Task.IsCompleted)
+            {
                 SendUpTo(place, (long)(Stopwatch.GetElapsedTime(_start).TotalSeconds * rate));
+                Thread.Sleep(1);
+            }
         }
         catch (ArgumentException fault)
         {
@@ -83,11 +97,14 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         }
     }
 
+    /// <summary>Sends until <c>count</c> messages have been sent in total, or the window is full. Each message begins with the timestamp of its sending.</summary>
     private void SendUpTo(Group place, long count)
     {
         for (; _sent < count && _sent - Volatile.Read(ref _received) < _buffers.Length; _sent++)
         {
-            var message = _buffers[_sent % _buffers.Length] ??= new byte[size];
+            var slot = _sent % _buffers.Length;
+            var message = _buffers[slot] ?? new byte[size];
+            _buffers[slot] = message;
             BitConverter.TryWriteBytes(message, Stopwatch.GetTimestamp());
             _ = place.SendAsync(message);
         }

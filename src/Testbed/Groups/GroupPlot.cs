@@ -26,6 +26,7 @@ internal static class GroupPlot
         var loads = figures.Select(LoadOf).Distinct().ToList();
         foreach (var (index, stack) in figures.GroupBy(each => each.Stack).Index())
         {
+            // Shift each stack sideways a little, so that the points of one load do not cover each other.
             double[] places = [.. stack.Select(each => loads.IndexOf(LoadOf(each)) + (index - 1) * 0.12)];
             double[] heights = [.. stack.Select(each => Math.Log10(Math.Max(1, value(each))))];
             var points = plot.Add.ScatterPoints(places, heights, Color.FromHex(Colors[index % Colors.Length]));

@@ -4,8 +4,7 @@ using System.Globalization;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The results of one stack under one load, over all senders. <c>Half</c> and <c>Most</c> are the median and the 99th
-/// percentile of the latency, in microseconds.
+/// The results of one stack under one load, over all senders. The percentiles are those of the latency, in microseconds.
 /// </summary>
 /// <param name="Window">The maximum number of messages that each sender has in flight.</param>
 /// <param name="Offered">The offered messages per second of all senders; zero for as many as the nodes accept.</param>
@@ -122,6 +121,7 @@ internal static class GroupReport
     {
         var place = $"| {load.Key.Bytes} | {load.Key.Senders} |";
         var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Rate);
+        // Prefer the windows with a lower p99 than Corosync's, and among them the highest rate.
         var ours = load.Where(each => each.IsOurs).MaxBy(each => (each.Most < theirs?.Most, each.Rate));
         if (ours is null || theirs is null) return $"{place} | | | not measured |";
         return $"{place} {theirs.Rate}/s, p99 {theirs.Most} us | {ours.Rate}/s, p99 {ours.Most} us | {ours.Window} | "
@@ -131,6 +131,7 @@ internal static class GroupReport
     private static string Compare(GroupFigure[] load)
     {
         var ours = load.FirstOrDefault(each => each.IsOurs);
+        // Corosync's better transport has the higher rate, or under a fixed rate the lower p99.
         var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Offered == 0 ? each.Rate : -each.Most);
         if (ours is null || theirs is null) return "| not measured";
         var verdict = ours.Most < theirs.Most ? "lower" : "not lower";

@@ -77,6 +77,7 @@ internal static class CompareCommand
         return command;
     }
 
+    /// <summary>Creates the hidden command that <c>compare</c> launches in a lab to record one stack.</summary>
     public static Command Record()
     {
         var file = new Argument<string>("FILE");

@@ -75,7 +75,9 @@ internal static class LabCommand
                 ],
                 kept);
             if (code == ExitCode.Interrupted) return code;
-            worst = worst is ExitCode.Success || code is not (ExitCode.Success or ExitCode.Undecided) ? code : worst;
+            // Success and an undecided run never replace an earlier problem.
+            var isFailure = code is not (ExitCode.Success or ExitCode.Undecided);
+            if (worst == ExitCode.Success || isFailure) worst = code;
         }
 
         return worst;
@@ -83,6 +85,7 @@ internal static class LabCommand
         ulong SeedOf(Scenario scenario) => seed ?? scenario.Seeds.All().First();
     }
 
+    /// <summary>Creates the hidden command that <c>run</c> launches in the namespaces of each lab.</summary>
     private static Command Inside(Terminal terminal)
     {
         var file = new Argument<string>("FILE");

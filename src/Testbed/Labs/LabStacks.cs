@@ -23,8 +23,9 @@ internal static class LabStacks
     public static void Require(IReadOnlyList<Scenario> scenarios, LabStack stack, bool compares, Terminal terminal)
     {
         var onPacemaker = stack == LabStack.Pacemaker ? scenarios : [];
-        if ((LabLauncher.Missing() ?? (onPacemaker.Count > 0 ? PacemakerLimits.Missing() : null)) is { } missing)
-            throw new CommandFailure(ExitCode.Unavailable, missing);
+        // Each Missing returns a description of what the machine lacks, or null.
+        var missing = LabLauncher.Missing() ?? (onPacemaker.Count > 0 ? PacemakerLimits.Missing() : null);
+        if (missing is not null) throw new CommandFailure(ExitCode.Unavailable, missing);
         var ofLab = scenarios.SelectMany(each => compares ? LabLimits.Of(each, compares: true) : LabLimits.Of(each));
         string[] refused = [.. ofLab, .. onPacemaker.SelectMany(PacemakerLimits.Of)];
         foreach (var reason in refused) terminal.Error.WriteLine(reason);

@@ -12,6 +12,8 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
 
     private readonly SemaphoreSlim _slots = new(jobs);
     private readonly List<Task> _runs = [];
+
+    /// <summary>Set by an interruption or by disposal. Labs that still wait for a slot are then not started.</summary>
     private volatile bool _isEnding;
 
     /// <returns>The full path.</returns>
@@ -59,6 +61,7 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
                 ["real", "record", "--stack", stack.Word(), Path.GetFullPath(scenario.FileName), $"{seed}", file],
                 kept is null ? null : folder);
             if (code == ExitCode.Success && RecordingFile.Read(file) is { } recording) return recording;
+            // A lab that broke down yields an empty, unfinished recording, so that the other comparisons continue.
             if (code != ExitCode.Interrupted)
                 return new Recording(
                     scenario.Text,

@@ -21,6 +21,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     private readonly KnownStandings _standings = new();
     private bool _hasFencing;
     private long _lastId;
+
+    // The last view in which the replicated state was reported to be up to date.
     private ViewId _currentIn;
 
     public NodeId Self => node.Self;
@@ -43,6 +45,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// <summary>Zero for a cluster that was never recovered or restored.</summary>
     public ulong GenerationNumber => Generation?.Number ?? 0;
 
+    /// <summary>The last report on nodes that have an unrelated history of this cluster.</summary>
     public RivalsChanged Rivals { get; private set; } = RivalsChanged.None;
 
     public bool IsQuorate { get; private set; }
@@ -77,6 +80,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// </summary>
     public NodeSet AbsentSinceOff { get; private set; }
 
+    /// <summary>Records what the event reports about the cluster's identity, its rivals or the replicated state.</summary>
     public void Identify(Event @event)
     {
         if (@event is Started started)
@@ -126,6 +130,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     {
         var epoch = View?.Id.Epoch ?? 0;
         if (Cluster is null || epoch >= EpochGaps.MaxEpoch) return epoch;
+        // Count the age from the start of the current generation if that is later than the founding and has a date.
         var first = EpochGaps.FirstEpochOf(Generation);
         var byAge = first > Cluster.Epoch && Generation is { Date: not 0 }
             ? first + EpochGaps.Within(date - Generation.Date)

@@ -4,16 +4,15 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// An administrator replaces the cluster file (paper 4.7). The answer comes when the change is committed or refused.
-/// Nothing depends on the client after the node has the request, and a repetition changes nothing.
+/// An administrator replaces the cluster file (paper 4.7). The answer comes when the change is committed or refused. The change goes on even if the client disconnects, and repeating the request changes nothing.
 /// </summary>
-/// <param name="File">The whole cluster file. The frame of this request may be that much longer than others.</param>
-/// <param name="Expected">The revision that the file was made from. Absent: it replaces any revision.</param>
-/// <param name="Timeout">The time within which it is answered, at most an hour.</param>
+/// <param name="File">The whole cluster file. This request may exceed the usual frame size by the size of the file.</param>
+/// <param name="Expected">The revision that the file was made from, or null to replace any revision.</param>
+/// <param name="Timeout">The time within which the request is answered, at most an hour.</param>
 /// <param name="IsForced">Overrides the objections that can be forced, but never the expected revision.</param>
 /// <param name="IsDryRun">The change is only validated.</param>
 /// <param name="SkipsAgents">No agent is asked whether the parameters are valid.</param>
-/// <param name="By">For the history, such as <c>root@alice</c>. The audit trail names the real user.</param>
+/// <param name="By">The author shown in the revision history, such as <c>root@alice</c>. The audit trail names the real user.</param>
 /// <param name="Command">For the audit trail: the command line that has made the file, without secrets.</param>
 [Wire(40, 0), Since(3), ReleasedAt(3)]
 public sealed partial record ChangeConfiguration(
@@ -26,7 +25,7 @@ public sealed partial record ChangeConfiguration(
     [Max(255)] string By = "",
     [Since(FeatureLevel.AuditedEdits), Max(1000)] string Command = "") : ClientRequest, IAuthored
 {
-    /// <summary>In bytes.</summary>
+    /// <summary>The maximum size of the file, in bytes.</summary>
     public const int MaxFile = 4 << 20;
 
     public const int MaxResources = 10_000;
@@ -52,10 +51,10 @@ public sealed partial record ChangeConfiguration(
 /// <summary>What became of a change of the configuration.</summary>
 public enum ChangeOutcome
 {
-    /// <summary>It may have been committed, or may yet be.</summary>
+    /// <summary>The change may have been committed, or may yet be.</summary>
     Unknown,
 
-    /// <summary>It is durable on a quorum, and every node will apply it.</summary>
+    /// <summary>The change is durable on a quorum, and every node will apply it.</summary>
     Committed,
 
     /// <summary>The file is identical to the newest revision.</summary>
@@ -94,7 +93,7 @@ public sealed partial record ChangeDecided(
     [Max(ChangeDecided.MaxListed, 800)] IReadOnlyList<string> RestartsFor,
     [Max(ChangeDecided.MaxReloadable, 255)] IReadOnlyList<string> Reloadable) : ClientAnswer
 {
-    /// <summary>Longer lists are cut.</summary>
+    /// <summary>The maximum number of objections, and of settings. Longer lists are truncated.</summary>
     public const int MaxListed = 20;
 
     public const int MaxReloadable = 1000;
@@ -104,7 +103,7 @@ public sealed partial record ChangeDecided(
 }
 
 /// <summary>An administrator reads the cluster file that this node runs. That needs no quorum.</summary>
-/// <param name="AtLeast">The answer waits until the node has applied this revision or a later one, or cannot.</param>
+/// <param name="AtLeast">The answer waits until the node has applied this revision or a later one, or has failed to apply it.</param>
 /// <param name="Timeout">After this time, at most an hour, the node answers with what it runs.</param>
 [Wire(40, 2), Since(3)]
 public sealed partial record GetConfiguration(ulong AtLeast, TimeSpan Timeout) : ClientRequest
@@ -125,6 +124,6 @@ public sealed partial record ConfigurationTold(
     [Max(2000)] string Obstacle,
     bool HasFailed) : ClientAnswer
 {
-    /// <summary>In bytes.</summary>
+    /// <summary>The maximum size of a part, in bytes.</summary>
     public const int MaxPart = 48 << 10;
 }

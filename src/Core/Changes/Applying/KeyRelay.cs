@@ -14,7 +14,10 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
+    // The steps that this node has sent and that are not answered yet, by id.
     private readonly SortedList<long, Action<KeyResult, Effects>> _sent = [];
+
+    // The steps that this node's machine is running for a requester, by the id of the call.
     private readonly SortedList<long, (NodeId From, KeyStepWanted Wanted)> _running = [];
     private ulong _incarnation;
 
@@ -81,9 +84,10 @@ internal sealed class KeyRelay(ChangeContext context, RevisionFollower follower)
         // Drop the request. The sender retries, by which time this node may have a view that allows an answer.
         if (context.Level < FeatureLevel.KeyRotation || _running.Count == MaxWaiting) return;
         // Defer the step, because a revision that this node has yet to apply may need a file that the step deletes.
-        if (Math.Max(wanted.Step.Revision, follower.Newest) is var due && due > context.Revision)
+        var requiredRevision = Math.Max(wanted.Step.Revision, follower.Newest);
+        if (requiredRevision > context.Revision)
         {
-            var why = follower.Obstacle ?? $"it does not run change {due} yet";
+            var why = follower.Obstacle ?? $"it does not run change {requiredRevision} yet";
             effects.Send(from, new KeyStepDone(wanted.Incarnation, wanted.Id, Later(why)));
             return;
         }

@@ -27,15 +27,25 @@ internal sealed class RemovalGuard(ChangeContext context)
     // By node index: when the node was last in this node's view, and when a peer last reported having removed it.
     private readonly Instant?[] _presentAt = new Instant?[NodeSet.Capacity];
     private readonly Instant?[] _confirmedAt = new Instant?[NodeSet.Capacity];
+
+    // The removed nodes that were last reported as lost, so that fencing acts on them.
     private NodeSet _lost;
 
     // By node index: the last incarnation that is known to have ended.
     private ulong?[] _over = [];
+
+    // The nodes that are barred from further views.
     private NodeSet _dismissed;
+
+    // The removed nodes for which proofs were requested, and those among them for which a proof has arrived.
     private NodeSet _asked;
     private NodeSet _answered;
     private bool _isRemoved;
+
+    // The last revision with which a majority is known to have formed a view, and the nodes that remain in it.
     private ChangeSettled? _settled;
+
+    // Membership's last report: the joiners of the views that this node has accepted, and the view it has installed.
     private JoinersPromised? _promised;
 
     private bool UsesProofs =>
@@ -46,7 +56,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         switch (input.Event)
         {
             case Started started:
-                foreach (var (node, over) in started.Records.OfType<RemovalRecord>()) Learn(node, over);
+                OnStarted(started);
                 break;
             case RevisionSettled settled:
                 _settled = settled.Change;
@@ -77,13 +87,19 @@ internal sealed class RemovalGuard(ChangeContext context)
         // such nodes before that, as a faster member may have, so it dismisses them now but records no proof for
         // others.
         var absent = PairRules.PeerMayWorkUnseen(context.Configuration) ? off : off | context.AbsentSinceOff;
-        Dismiss(absent.Contains(removed) || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
+        var mayDismiss = absent.Contains(removed) || AreForgotten(removed);
+        Dismiss(mayDismiss ? removed : NodeSet.Empty, effects);
         if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
         _asked = NodeSet.Empty;
         _answered = NodeSet.Empty;
         if (UsesProofs && context.View is { } view)
+        {
             foreach (var node in off)
-                effects.Write(new RemovalRecord(node, Learn(node, view.LastLifeOf(node))));
+            {
+                var lastEnded = Learn(node, view.LastLifeOf(node));
+                effects.Write(new RemovalRecord(node, lastEnded));
+            }
+        }
         return true;
     }
 
@@ -106,6 +122,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         _lost = lost;
     }
 
+    /// <summary>Lets the dismissed nodes join views again, because the revision could not be installed.</summary>
     public void Readmit(Effects effects) => Dismiss(NodeSet.Empty, effects);
 
     public void AskForProofs(ClusterConfiguration next, Effects effects)
@@ -158,9 +175,16 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         var cluster = context.Configuration;
         var absence = now - _presentAt[node.Index];
-        return absence > cluster.Timing.Patience && absence < MaxAbsence
-            && now - _confirmedAt[node.Index] < cluster.Timing.Patience && cluster.AllNodes.Contains(node)
-            && cluster.LevelsOf(node) is [_, ..] levels && !levels.Any(level => level.Devices.Any(it => it.IsWatchdog));
+        // Timing.Patience is the grace period for which a lost node is expected back.
+        var isRecentlyLost = absence > cluster.Timing.Patience && absence < MaxAbsence;
+        var isRemovalConfirmed = now - _confirmedAt[node.Index] < cluster.Timing.Patience;
+        if (!isRecentlyLost || !isRemovalConfirmed || !cluster.AllNodes.Contains(node)) return false;
+        return cluster.LevelsOf(node) is [_, ..] levels && !levels.Any(level => level.Devices.Any(it => it.IsWatchdog));
+    }
+
+    private void OnStarted(Started started)
+    {
+        foreach (var (node, incarnation) in started.Records.OfType<RemovalRecord>()) Learn(node, incarnation);
     }
 
     private void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
@@ -188,6 +212,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     private bool MayJoin(NodeSet nodes) => !nodes.IsEmpty && _promised is var (joiners, installed)
         && (joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0);
 
+    /// <summary>Returns which of the nodes are off: known off to fencing, or absent with a proof that their last incarnation has ended. Without fencing, every absent node counts as off.</summary>
     private NodeSet FindOff(NodeSet nodes)
     {
         if (!context.Configuration.Properties.FencingEnabled) return nodes - context.Present;

@@ -26,11 +26,15 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// </summary>
     public static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
-    // Oldest first.
+    // The committed revisions that are not applied yet, oldest first, and the one being worked on.
     private readonly List<Pending> _pending = [];
     private Pending? _current;
     private Phase _phase;
+
+    // Whether the current revision can be applied without a restart.
     private bool _isLive;
+
+    // The id of the call or timer that ends the current phase.
     private long _awaited;
     private long _retry;
 
@@ -99,6 +103,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         _phase = Phase.Idle;
         switch (reply, _current)
         {
+            // Without a current revision, the reply is the file that the node started with.
             case (FileParsed parsed, null):
                 Invariant.That(Running is null && parsed.File is not null);
                 Running = parsed.File;
@@ -127,6 +132,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     public void OnTimer(long id, Effects effects)
     {
+        // Retry the revisions that failed after parsing. Those without a usable file stay skipped.
         if (id == _retry)
             foreach (var each in _pending)
                 each.IsSkipped &= each.File is null;
@@ -166,16 +172,19 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private static bool Moves(NodeConfiguration now, NodeConfiguration next) =>
         now.Address != "" && (now.Port != next.Port || !now.Addresses.Any(next.Addresses.Contains));
 
+    /// <summary>Returns the settings to which a node must never revert, so that their change must be written at once.</summary>
     private static IEnumerable<Setting> BindingSettingsOf(ClusterConfiguration cluster) =>
         SettingList.Of(cluster).All.Where(each => each.Path.Split('.')[0]
             is "nodes" or "networks" or "quorum" or "timing" or "tickets" or "fencing" or "fencing-topology");
 
     private Pending? Target() => _pending.FindLast(each => !each.IsSkipped);
 
+    /// <summary>Enters the phase, and returns the id for the call or timer that will end it.</summary>
     private long Enter(Phase phase)
     {
         _phase = phase;
-        return _awaited = context.NextId();
+        _awaited = context.NextId();
+        return _awaited;
     }
 
     private void Begin(Pending target, Effects effects)
@@ -201,6 +210,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private void OnPrepared(Pending current, ParsedFile file, bool keepsKey, Effects effects)
     {
         if (context.IsRemote) _isLive &= context.RestartsFor(file.Cluster).Count == 0;
+        // If no other setting demands a restart, only a changed key can.
         var settings = _isLive ? "key-file" : string.Join(", ", context.RestartsFor(file.Cluster));
         _isLive &= keepsKey;
         var how = _isLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
@@ -257,7 +267,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         failed.Cause = why;
         failed.IsSkipped = true;
         if (isNew) effects.Raise(new RevisionProgress($"{failed.Error}", IsError: true));
-        if (failed.File is not null) effects.After(RetryInterval, new ChangeTimer(_retry = context.NextId()));
+        if (failed.File is null) return;
+        _retry = context.NextId();
+        effects.After(RetryInterval, new ChangeTimer(_retry));
     }
 
     private sealed class Pending(AgreedText revision)
@@ -266,6 +278,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
         public ParsedFile? File { get; set; }
 
+        /// <summary>Why the last attempt to apply the revision failed, or null.</summary>
         public string? Cause { get; set; }
 
         public string? Error =>
@@ -276,6 +289,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         /// </summary>
         public bool IsForeign { get; set; }
 
+        /// <summary>Whether the revision has failed, and is passed over until a retry.</summary>
         public bool IsSkipped { get; set; }
 
         public override string ToString() => $"change {revision.Number} of the configuration";

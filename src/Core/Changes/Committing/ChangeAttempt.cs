@@ -26,13 +26,19 @@ internal sealed class ChangeAttempt(
 
     // Committed revisions that this node does not run, oldest first. Other nodes may.
     private readonly List<(ulong Number, ParsedFile? File)> _unapplied = [];
+
+    // The requested file once it is parsed, and the revision history once it is read.
     private ParsedFile? _file;
     private RevisionEntries? _history;
     private ulong _historyAt;
+
+    // The result of the checks that ask the agents about parameters and the peers about keys.
     private ChangeInspected? _inspected;
     private RevisionWriter? _writer;
     private List<Objection> _objections = [];
     private IReadOnlyList<string> _restartsFor = [];
+
+    // The running configuration on which the checks rely. The attempt is void if it is replaced.
     private ClusterConfiguration? _base;
     private long? _awaited;
     private MemberTrial? _trial;
@@ -93,6 +99,7 @@ internal sealed class ChangeAttempt(
                 _file = null;
                 Ask(new ParseFile(context.NextId(), edited.Content, request.By), effects);
                 break;
+            // The requested file is parsed already, so this reply is about the last unapplied revision.
             case FileParsed parsed when _file is not null:
                 _unapplied[^1] = (_unapplied[^1].Number, parsed.File);
                 break;
@@ -104,6 +111,7 @@ internal sealed class ChangeAttempt(
         }
     }
 
+    /// <summary>Handles the result of reading the attributes, reading the history, or one write. After writing revision 0 (see <c>Commit</c>), the attempt reads the history again to write the requested file.</summary>
     public void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
         if (_readsAttributes) OnAttributes(done);
@@ -116,11 +124,13 @@ internal sealed class ChangeAttempt(
         else ReadHistory(effects);
     }
 
+    /// <summary>Takes the next step, unless the attempt has ended or waits for something. It first parses the committed revisions that this node does not run, then validates the file and commits it.</summary>
     public void Advance(Effects effects)
     {
         if (Answer is not null || IsVoid || MayHaveCommitted) return;
-        IsVoid = (_canCommit && context.View?.Id != _view)
-            || (_base is not null && !ReferenceEquals(_base, context.Configuration));
+        var hasViewChanged = _canCommit && context.View?.Id != _view;
+        var hasConfigurationChanged = _base is not null && !ReferenceEquals(_base, context.Configuration);
+        IsVoid = hasViewChanged || hasConfigurationChanged;
         if (IsVoid || _awaited is not null || _writer is not null || !follower.IsAtRest) return;
         if (_readsAttributes || _learners is { IsOver: false }) return;
         if (_file is not { } file || follower.Running is not { } running || _trial is { IsOver: false }) return;
@@ -149,8 +159,7 @@ internal sealed class ChangeAttempt(
     }
 
     /// <summary>
-    /// Has the modes that were set by command carried over into the file, and returns true if it must wait for that.
-    /// Otherwise a nightly run of configuration management could arm fencing in the middle of planned work.
+    /// Asks for the modes that were set by command to be copied into the file, and returns true if the attempt must wait for the copy. Otherwise a nightly run of configuration management could arm fencing in the middle of planned work.
     /// </summary>
     private bool AwaitsModes(ParsedFile running, ParsedFile file, Effects effects)
     {
@@ -181,6 +190,7 @@ internal sealed class ChangeAttempt(
         if (IsExpected() && TryAccept(running, file, effects)) Correction = corrected;
     }
 
+    /// <summary>Returns true if the node runs the revision that the request expects, and otherwise refuses the request.</summary>
     private bool IsExpected()
     {
         if (!_canCommit || request.Expected is not { } expected || expected == context.Revision) return true;
@@ -212,8 +222,10 @@ internal sealed class ChangeAttempt(
         }
 
         Conclude(inspected);
-        if (Answer is not null || _learners is not null || context.Level < FeatureLevel.Stages
-            || context.Configuration.AllNodes.Contains(file.Cluster.AllNodes)) return Answer is null;
+        if (Answer is not null) return false;
+        var needsLearnerTrial = _learners is null && context.Level >= FeatureLevel.Stages
+            && !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
+        if (!needsLearnerTrial) return true;
         _learners = new LearnerTrial(context, stages, file.Cluster);
         _learners.Begin(request.Timeout, effects);
         return false;
@@ -269,7 +281,8 @@ internal sealed class ChangeAttempt(
             .. _trial?.Objections ?? [], .. _renames?.Judge() ?? [], .. _learners?.Judge(!request.IsOfProcedure) ?? [],
             .. context.Level >= FeatureLevel.Tombstones ? Tombstones.Judge(stages, file.Cluster) : [],
         ];
-        if (Newest(running) is var (number, newest) && newest?.Content != running.Content)
+        var (number, newest) = Newest(running);
+        if (newest?.Content != running.Content)
             _objections.Add(new Objection(
                 $"this node does not run change {number}, which this file would replace: "
                 + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"),
@@ -302,7 +315,8 @@ internal sealed class ChangeAttempt(
         var preparations = isFirst
             ? null
             : _renames?.Preparations(revision.Number).Concat(stages.Preparations(file.Cluster, revision.Number));
-        Write(_writer = new RevisionWriter(revision, history, request.Author, preparations), effects);
+        _writer = new RevisionWriter(revision, history, request.Author, preparations);
+        Write(_writer, effects);
     }
 
     /// <summary>
@@ -329,7 +343,7 @@ internal sealed class ChangeAttempt(
     private void OnAttributes(ComponentCommandDone done)
     {
         _readsAttributes = false;
-        _renames?.Attributes = [.. EntriesOf(done)];
+        if (_renames is not null) _renames.Attributes = [.. EntriesOf(done)];
     }
 
     private static IEnumerable<ClusterEntry> EntriesOf(ComponentCommandDone done) =>

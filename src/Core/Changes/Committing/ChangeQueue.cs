@@ -16,9 +16,13 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
 
     private readonly List<Waiting> _changes = [];
 
-    // These two fields describe the first change in the queue.
+    // The current attempt to commit the first change in the queue.
     private ChangeAttempt? _attempt;
+
+    // Whether an attempt of the first change may have committed it without learning the outcome.
     private bool _isInDoubt;
+
+    // The device correction that fencing was last told to use, or null.
     private ClusterConfiguration? _correction;
 
     public int Count => _changes.Count;
@@ -74,7 +78,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             _attempt?.Advance(effects);
             if (_attempt is null or { IsVoid: true })
             {
-                // Another member may drive the procedure in the next view, and may have ended it.
+                // A step of a procedure is not retried, and does not start in a later view, because another member may drive the procedure in that view and may have ended it.
                 if (first.Request.IsOfProcedure && (_attempt is not null || first.View != context.View?.Id))
                 {
                     End(
@@ -102,7 +106,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
 
     private void OnTimer(long id, Effects effects)
     {
-        if (_changes.FindIndex(each => each.Timer == id) is not (>= 0 and var index)) return;
+        var index = _changes.FindIndex(each => each.Timer == id);
+        if (index < 0) return;
         var attempt = index == 0 ? _attempt : null;
         var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
         var why = $"timed out: {attempt?.Delay ?? "earlier changes are under way"}";

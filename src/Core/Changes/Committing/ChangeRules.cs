@@ -93,9 +93,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (file.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, running))
             yield return new Objection(
                 $"the file has {file.Resources.Count} resources, and {ChangeConfiguration.MaxResources} is the most");
-        if (RevisionEntries.MaxTextAt(level) is var most && packed.Length > most)
+        var maxLength = RevisionEntries.MaxTextAt(level);
+        if (packed.Length > maxLength)
             yield return new Objection(
-                $"the cluster file is too long: {packed.Length} bytes packed, and {most} is the most"
+                $"the cluster file is too long: {packed.Length} bytes packed, and {maxLength} is the most"
                 + (level < FeatureLevel.RevisionParts ? " until all nodes are upgraded" : ""));
     }
 
@@ -125,6 +126,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     private static Resource? Find(Resource resource, ClusterConfiguration cluster) =>
         cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
 
+    /// <summary>While nodes of an earlier release are in the cluster, objects to each group that the change deletes, stops probing on some node, or in which it removes or redefines a resource. Those nodes would not stop the group.</summary>
     private IEnumerable<Objection> JudgeLevel() =>
         from @group in context.Level < FeatureLevel.Definitions ? _now.Groups : []
         let kept = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
@@ -279,8 +281,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         {
             var now = ArmedBoot.Of(boot: "", _now.WatchdogOf(node));
             var then = ArmedBoot.Of(boot: "", next.WatchdogOf(node));
-            if (now != then && context.View?.LastLifeOf(node) > 0 && JudgeWatchdog(node, now, then) is { } objection)
-                yield return objection;
+            if (now == then) continue;
+            var hasEverRun = context.View?.LastLifeOf(node) > 0;
+            if (hasEverRun && JudgeWatchdog(node, now, then) is { } objection) yield return objection;
         }
     }
 
@@ -292,16 +295,21 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     {
         var name = _now.NameOf(node);
         var isPresent = context.Present.Contains(node);
+        // Terms are the settings of the watchdog. They are default if the node has none.
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
-            return isPresent && now.Terms != default && PairRules.StartsAlone(_now)
-                && !context.Present.Contains(_now.MemberNodes)
+        {
+            var mayAbsentPeerRelyOnIt = isPresent && now.Terms != default && PairRules.StartsAlone(_now)
+                && !context.Present.Contains(_now.MemberNodes);
+            return mayAbsentPeerRelyOnIt
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
                     + "first bring the peer back", CanBeForced: true)
                 : null;
+        }
         if (isPresent)
             return new Objection(
                 $"until all nodes are upgraded, a change of its watchdog can reset '{name}', or let it count as reset "
                 + "while it runs; finish the upgrade", CanBeForced: true);
+        // An absent node still runs its old watchdog. That is safe if the file has none, or one of the same kind that is no faster.
         var isCovered = then.Terms == default || (now.Terms != default && now.Terms.HasPill == then.Terms.HasPill
             && now.Terms.Timeout <= then.Terms.Timeout);
         return isCovered

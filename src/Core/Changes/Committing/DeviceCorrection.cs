@@ -29,12 +29,15 @@ internal static class DeviceCorrection
         };
     }
 
-    private static FencingDevice Corrected(FencingDevice now, ClusterConfiguration file) =>
-        file.Fencing.FirstOrDefault(each => each.Id == now.Id) is { IsWatchdog: false } next && !now.IsWatchdog
-        && (now.Cuts, now.IsHeuristic, now.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump)
+    private static FencingDevice Corrected(FencingDevice now, ClusterConfiguration file)
+    {
+        var next = file.Fencing.FirstOrDefault(each => each.Id == now.Id);
+        if (next is null || next.IsWatchdog || now.IsWatchdog) return now;
+        var isSameKind = (now.Cuts, now.IsHeuristic, now.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.
-        && now.Targets == next.Targets && now.Resources.SequenceEqual(next.Resources)
-        && (now.Agent != next.Agent || now.Timeout != next.Timeout || !now.Parameters.SequenceEqual(next.Parameters))
-            ? now with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout }
-            : now;
+        if (!isSameKind || now.Targets != next.Targets || !now.Resources.SequenceEqual(next.Resources)) return now;
+        var hasChanged =
+            now.Agent != next.Agent || now.Timeout != next.Timeout || !now.Parameters.SequenceEqual(next.Parameters);
+        return hasChanged ? now with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout } : now;
+    }
 }

@@ -20,6 +20,8 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
     // Identifies the trial, its timer, and the call to this node's own machine.
     private readonly long _id = context.NextId();
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
+
+    // By node index: the part of the file that the node needs next, and the node's result.
     private readonly int[] _nextPart = new int[NodeSet.Capacity];
     private readonly TrialResult?[] _results = new TrialResult?[NodeSet.Capacity];
     private NodeSet _asked;
@@ -37,7 +39,8 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
     {
         var peers =
             context.Level >= FeatureLevel.MemberTrials ? context.Present & file.Cluster.AllNodes : NodeSet.Empty;
-        _awaited = _asked = peers + context.Self;
+        _asked = peers + context.Self;
+        _awaited = _asked;
         _rest = new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks));
         effects.Ask(new TryFile(_id, file.Text));
         Repeat(effects);

@@ -11,8 +11,10 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class RenameRules(ChangeContext context, ClusterConfiguration next)
 {
+    // For each group id that ends, the group that inherits its operator commands.
     private readonly Heir[] _heirs = Regrouping.HeirsBetween(context.Configuration, next);
 
+    // The promotable resources that are renamed, each with its new id.
     private readonly (Resource Resource, string To)[] _promotable =
     [
         .. from each in Renames.Between(context.Configuration.Resources, next.Resources)
@@ -40,6 +42,7 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
                 yield return new Objection(
                     $"'{ban.Name}' keeps an outdated replica of '{ban.Owner}' from its promotion, and would end with "
                     + "that id; wait until the replica has caught up", CanBeForced: true);
+        // Below this protocol level commands are not passed on, so object if any command concerns a renamed group.
         if (context is { Level: < FeatureLevel.Renames, Decisions: { } logged } && DecisionLog.Read(logged) is { } state
             && Array.Find(_heirs, each => Regrouping.Pass(state, [each]) != state) is { From: { } lost })
             yield return new Objection(
@@ -56,11 +59,12 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         foreach (var (resource, to) in _promotable)
         foreach (var node in next.Names)
         foreach (var (old, now) in PromotionScores.NamesOf(node, resource.Id).Zip(PromotionScores.NamesOf(node, to)))
-            if (Find(old) is var source && source.Value != Find(now).Value)
-                yield return new StateCommand(
-                    [new(old.Key, source.Revision)],
-                    [new(source.Value is null
-                        ? StateActionKind.Remove : StateActionKind.Set, now.Key, source.Value ?? "")]);
+        {
+            var source = Find(old);
+            if (source.Value == Find(now).Value) continue;
+            var kind = source.Value is null ? StateActionKind.Remove : StateActionKind.Set;
+            yield return new StateCommand([new(old.Key, source.Revision)], [new(kind, now.Key, source.Value ?? "")]);
+        }
 
         if (context.Level < FeatureLevel.Renames) yield break;
         foreach (var (part, heirs) in _heirs.Chunk(Regrouping.MaxHeirs).Index())

@@ -16,11 +16,13 @@ internal sealed class TrialIntake(ChangeContext context)
     {
         if (part.View != context.View?.Id || context.Level < FeatureLevel.MemberTrials) return;
         var trial = _trials.Find(each => each.From == from);
-        if (trial is { Call: not 0, Result: null }) return;
+        var isBeingChecked = trial is { Call: not 0, Result: null };
+        if (isBeingChecked) return;
         if (trial is null || trial.View != part.View || trial.Id < part.Trial)
         {
             _trials.RemoveAll(each => each.From == from);
-            _trials.Add(trial = new Trial(from, part.View, part.Trial));
+            trial = new Trial(from, part.View, part.Trial);
+            _trials.Add(trial);
         }
 
         if (trial.Id != part.Trial) return;
@@ -32,8 +34,13 @@ internal sealed class TrialIntake(ChangeContext context)
 
         if (part.Index == trial.Parts.Count) trial.Parts.Add(part.Text);
         if (trial.Parts.Count < part.Count)
+        {
             effects.Send(from, new TrialPartWanted(part.View, part.Trial, trial.Parts.Count));
-        else effects.Ask(new TryFile(trial.Call = context.NextId(), string.Concat(trial.Parts)));
+            return;
+        }
+
+        trial.Call = context.NextId();
+        effects.Ask(new TryFile(trial.Call, string.Concat(trial.Parts)));
     }
 
     public void OnTried(FileTried tried, Effects effects)
@@ -48,6 +55,7 @@ internal sealed class TrialIntake(ChangeContext context)
     {
         public List<string> Parts { get; } = [];
 
+        /// <summary>The id of the call that checks the file on this machine, or zero until all parts have arrived.</summary>
         public long Call { get; set; }
 
         public TrialResult? Result { get; set; }

@@ -14,9 +14,13 @@ internal sealed class AdditionRound(ProcedureTools tools, Procedure procedure, b
     {
         if (Goal.Node is not { } node) return Because(RoundEnd.Refused, "the request names no node");
         if (Cluster.FindNode(node.Name) == node.Id)
-            return Context.Present.Contains(node.Id) && AreVotesInForce ? RoundEnd.Reached
-                : IsCheck ? RoundEnd.Acceptable
+        {
+            // The node is configured already, so it only remains to wait until it is a voting member.
+            if (Context.Present.Contains(node.Id) && AreVotesInForce) return RoundEnd.Reached;
+            return IsCheck
+                ? RoundEnd.Acceptable
                 : Because(RoundEnd.Again, $"{node.Name} is added but no member; see its log");
+        }
         if (running.KeyFiles is [var key, ..] && key != Goal.OldKey)
             return Because(RoundEnd.Refused, $"the key has been replaced since {node.Name} was invited");
         return Change(id => new EditInNode(id, running.Content, node, Goal.Zone), RoundEnd.Refused, effects);

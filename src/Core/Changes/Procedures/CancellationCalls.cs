@@ -44,6 +44,7 @@ internal sealed class CancellationCalls(ChangeContext context, RevisionFollower 
         effects.After(request.Timeout, new ChangeTimer(_calls[^1].Timer));
     }
 
+    /// <summary>Advances one cancellation. Returns its answer, or null while it must wait.</summary>
     private ChangeDecided? Serve(Call call, Effects effects)
     {
         var command = call.Goal.Command;

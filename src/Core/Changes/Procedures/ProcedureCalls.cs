@@ -20,6 +20,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         if (input.Event is RunProcedure request) OnRequest(input.Now, request, effects);
         foreach (var call in _calls) call.Check?.Handle(input.Event);
         if (input.Event is not ChangeTimer timer || timer.Id != _timer) return;
+        // Discard the finished checks at each tick of the timer, so that waiting requests are checked again.
         _timer = 0;
         foreach (var call in _calls.Where(each => each.Check?.End is not null)) call.Check = null;
     }
@@ -38,30 +39,43 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
     {
         foreach (var call in _calls.ToArray())
         {
-            if ((Serve(call, effects) ?? (now < call.Due ? null : TimeOut(call))) is not { } answer) continue;
+            var answer = Serve(call, effects);
+            if (answer is null && now >= call.Due) answer = TimeOut(call);
+            if (answer is null) continue;
             effects.Answer(call.Request.Call, answer);
             _calls.Remove(call);
         }
 
-        if (_calls.Count > 0 && _timer == 0)
-            effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+        if (_calls.Count == 0 || _timer != 0) return;
+        _timer = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
     }
 
     private void OnRequest(Instant now, RunProcedure request, Effects effects)
     {
-        var refusal = ChangeQueue.RefusalOf(context, request.Timeout, _calls.Count) ?? (context.IsQuorate
-            ? null
-            : Answer(ChangeOutcome.Unavailable, [new("this node has no quorum; see 'ocf status'")]));
+        var refusal = ChangeQueue.RefusalOf(context, request.Timeout, _calls.Count);
+        if (refusal is null && !context.IsQuorate)
+            refusal = Answer(ChangeOutcome.Unavailable, [new("this node has no quorum; see 'ocf status'")]);
         if (refusal is null) _calls.Add(new Call(request, now + request.Timeout));
         else effects.Answer(request.Call, refusal);
     }
 
+    /// <summary>Whether the procedure is the one that the call requests, so that the call can wait for its result.</summary>
+    private static bool IsRequestedBy(Call call, Procedure? procedure)
+    {
+        var request = call.Request;
+        if (procedure is null || procedure.Goal != request.Goal || request.IsDryRun) return false;
+        var wasCancelledBeforeCall = procedure.IsCancelled && !call.Follows;
+        var lacksForce = request.IsForced && !procedure.IsForced;
+        return !wasCancelledBeforeCall && !lacksForce;
+    }
+
+    /// <summary>Advances one call: it follows a running procedure with the same goal, or else waits for its turn, checks its own procedure and stores it. Returns the answer, or null while the call must wait.</summary>
     private ChangeDecided? Serve(Call call, Effects effects)
     {
         var request = call.Request;
         var last = driver.Last;
-        var isSame = last?.Goal == request.Goal && (call.Follows || !last.IsCancelled)
-            && !request.IsDryRun && (last.IsForced || !request.IsForced);
+        var isSame = IsRequestedBy(call, last);
         call.Follows = isSame && (call.Follows || last?.State == ProcedureState.Running);
         call.MayHaveBegun |= call.Follows;
         if (call.Follows && last is not null) return last.IsOpen ? null : ResultOf(last);
@@ -130,8 +144,10 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
 
         public Instant Due => due;
 
+        /// <summary>The round that checks the requested procedure without changing anything.</summary>
         public ProcedureRound? Check { get; set; }
 
+        /// <summary>The latest procedure when that check began. The check is repeated if another has followed.</summary>
         public Procedure? CheckedAfter { get; set; }
 
         /// <summary>The remarks of the last completed check.</summary>
@@ -143,6 +159,7 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         /// <summary>Whether the latest procedure is the one that this call requested.</summary>
         public bool Follows { get; set; }
 
+        /// <summary>Whether the call has ever followed a procedure, so that it cannot report that nothing was done.</summary>
         public bool MayHaveBegun { get; set; }
     }
 }

@@ -37,8 +37,14 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
 
     private readonly ChangeContext _context = tools.Context;
     private ProcedureRound? _round;
+
+    // When this node began to drive the procedure. The timeout counts from then.
     private Instant? _since;
+
+    // The revision that the current step began with, and when.
     private (ulong Revision, Instant Since) _step;
+
+    // The log position at which the procedure's entry was last written.
     private ulong _position;
     private long _timer;
     private NodeSet _draining;
@@ -90,6 +96,7 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     public void Store(Procedure next, Effects effects)
     {
         Invariant.That(!IsStoring);
+        // Below this protocol level the procedure is kept only in memory.
         IsStoring = _context.Level >= FeatureLevel.Stages;
         var conditions = new List<StateCondition> { new(Procedure.Key, _position) };
 
@@ -108,17 +115,15 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         switch (input.Event)
         {
             case ClusterEntriesChanged changed:
-                var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
-                if ((entry == default && !changed.IsWhole) || entry.Revision == _position) break;
-                _position = entry.Revision;
-                SetLast(EntryText.Read<Procedure>(entry.Value));
+                OnEntriesChanged(changed);
                 break;
             case ComponentCommandDone done when done.Purpose == this:
                 IsStoring = false;
                 break;
             case ChangeTimer timer when timer.Id == _timer:
                 _timer = 0;
-                _round = _round?.End is null ? _round : null;
+                // Discard a round that has ended, so that the next one begins.
+                if (_round?.End is not null) _round = null;
                 break;
         }
     }
@@ -128,10 +133,14 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         Drain(effects);
         if (Last is not { IsOpen: true } last || !_context.IsCurrent || !Drives(last)) return;
         if (_timer == 0)
-            effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = _context.NextId()));
+        {
+            _timer = _context.NextId();
+            effects.After(_context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
+        }
         if (IsStoring) return;
         if (_since is null || _step.Revision != _context.Revision) _step = (_context.Revision, now);
-        var isOverdue = now - (_since ??= now) >= last.Timeout;
+        _since ??= now;
+        var isOverdue = now - _since.Value >= last.Timeout;
 
         // Wait for the newest revision: an earlier round may have committed it, so the running file does not show the
         // next step.
@@ -151,7 +160,11 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
         }
 
         if (_round is null or { IsOutdated: true })
-            _round = RoundOf(last, asked: null, hasWaited: (now - _step.Since).Ticks > last.Timeout.Ticks / 5);
+        {
+            // A forced rotation waits for arbiters for a fifth of the timeout.
+            var hasWaited = (now - _step.Since).Ticks > last.Timeout.Ticks / 5;
+            _round = RoundOf(last, asked: null, hasWaited);
+        }
         if (_round.End is not null) return;
         _round.Advance(effects);
         var isSlow = last.Goal.Kind == ProcedureKind.RotateKey && now - _step.Since >= MaxRotationStep;
@@ -167,7 +180,17 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
     {
         if (!_context.IsCurrent || _context.Level < FeatureLevel.Stages) return;
         var nodes = Leaving is { } node && _context.CanSpare(node) ? NodeSet.Of(node) : NodeSet.Empty;
-        if (nodes != _draining) effects.Raise(new NodesDraining(_draining = nodes));
+        if (nodes == _draining) return;
+        _draining = nodes;
+        effects.Raise(new NodesDraining(nodes));
+    }
+
+    private void OnEntriesChanged(ClusterEntriesChanged changed)
+    {
+        var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
+        if ((entry == default && !changed.IsWhole) || entry.Revision == _position) return;
+        _position = entry.Revision;
+        SetLast(EntryText.Read<Procedure>(entry.Value));
     }
 
     /// <summary>

@@ -36,6 +36,7 @@ internal sealed record ProcedureTools(
 internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure, bool isCheck)
 {
     private readonly ViewId? _view = tools.Context.View?.Id;
+    // The id of the call that edits the file, or zero before it is made.
     private long _call;
     private Reply? _reply;
     private bool _isSubmitted;
@@ -97,7 +98,11 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
     /// <param name="onRefusal">What a refusal means at this step.</param>
     protected RoundEnd? Change(Func<long, EditFile> edit, RoundEnd onRefusal, Effects effects)
     {
-        if (_call == 0) effects.Ask(edit(_call = Context.NextId()));
+        if (_call == 0)
+        {
+            _call = Context.NextId();
+            effects.Ask(edit(_call));
+        }
         if (_reply is not FileEdited edited) return null;
         if (edited.Error != "") return Because(onRefusal, edited.Error);
         if (!_isSubmitted)
@@ -113,8 +118,8 @@ internal abstract class ProcedureRound(ProcedureTools tools, Procedure procedure
 
         if (_decided is not { Outcome: var outcome }) return null;
         Remarks.AddRange(_decided.Objections);
-        return outcome == ChangeOutcome.Acceptable || (isCheck && outcome == ChangeOutcome.Unchanged)
-            ? RoundEnd.Acceptable
-            : outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid ? onRefusal : RoundEnd.Again;
+        if (outcome == ChangeOutcome.Acceptable || (isCheck && outcome == ChangeOutcome.Unchanged))
+            return RoundEnd.Acceptable;
+        return outcome is ChangeOutcome.Refused or ChangeOutcome.Invalid ? onRefusal : RoundEnd.Again;
     }
 }

@@ -45,11 +45,17 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
         return judgesLeave ? CheckLeave(node, effects) : _changed;
     }
 
+    /// <summary>Asks the resource manager what would happen if the node left. Returns null until it has answered.</summary>
     private RoundEnd? CheckLeave(NodeId node, Effects effects)
     {
+        // Only the standard resource manager can make that forecast.
         if (asked is not null && asked.Of<IManager>() is not ResourceManager)
             return Because(RoundEnd.Refused, ChangeRules.StillMember(Goal.Name).Why);
-        if (_question is null) effects.Raise(_question = new RemovalConsidered(node, IsDraining: !IsCheck));
+        if (_question is null)
+        {
+            _question = new RemovalConsidered(node, IsDraining: !IsCheck);
+            effects.Raise(_question);
+        }
         if (_foreseen is not var (_, obstacle, lost)) return null;
         foreach (var id in obstacle == LeaveObstacle.None ? lost : [])
             Remarks.Add(new($"no other node would run '{id}'; see 'ocf why {id}'", CanBeForced: true));
@@ -76,7 +82,8 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
             return Because(outcome == OperatorOutcome.Refused ? RoundEnd.Refused : RoundEnd.Again, why);
         if (_leave is not null) return null;
         if (!Context.CanSpare(node)) return Because(RoundEnd.Blocked, QuorumLoss);
-        if (CheckLeave(node, effects) is var end and not RoundEnd.Acceptable) return end;
+        var end = CheckLeave(node, effects);
+        if (end != RoundEnd.Acceptable) return end;
         _leave = new OperatorCommand(OperatorAction.Leave, node, Resource: 0)
         {
             Patience = Procedure.Timeout, IsForced = Procedure.IsForced, IsForRemoval = true,

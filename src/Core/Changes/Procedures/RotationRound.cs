@@ -14,6 +14,8 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
     : ProcedureRound(tools, procedure, isCheck)
 {
     private readonly NodeId[] _nodes = [.. tools.Context.Present];
+
+    // For each action that has been sent: the result from each of the nodes, or null until that node answers.
     private readonly SortedList<KeyAction, KeyResult?[]> _results = [];
     private long _making;
     private KeyMade? _made;
@@ -34,9 +36,11 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
     protected override RoundEnd? Run(ParsedFile running, Effects effects)
     {
         if (running.KeyFiles is not [var key, ..]) return Because(RoundEnd.Refused, "the cluster file names no key");
+        // The running keys show the step: the old key alone, both keys, or the new key alone. An empty NewKey means that the round generates the key.
         var isFirst = key == Goal.OldKey && key != Goal.NewKey;
         var hasBoth = running.KeyFiles.Count > 1;
-        if (hasBoth && (isFirst || (Goal.NewKey != "" && Goal.NewKey != key)))
+        var wantsAnotherKey = isFirst || (Goal.NewKey != "" && Goal.NewKey != key);
+        if (hasBoth && wantsAnotherKey)
             return Because(
                 RoundEnd.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
         var obstacle = isFirst || IsCheck ? RoundEnd.Blocked : RoundEnd.Again;
@@ -74,9 +78,11 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
         if (Goal.NewKey == "")
         {
             if (_making == 0)
+            {
+                _making = Context.NextId();
                 effects.Ask(new MakeKey(
-                    _making = Context.NextId(), Goal.OldKey, Context.Revision,
-                    [.. reports.Select(each => each.PublicKey)]));
+                    _making, Goal.OldKey, Context.Revision, [.. reports.Select(each => each.PublicKey)]));
+            }
             if (_made is null) return null;
             if (_made.Error != "") return Because(RoundEnd.Refused, _made.Error);
             if (AskAll(KeyAction.Store, _made.File, effects) is not { } stored) return null;
@@ -112,7 +118,8 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
     {
         if (!_results.TryGetValue(action, out var results))
         {
-            _results[action] = results = new KeyResult?[_nodes.Length];
+            results = new KeyResult?[_nodes.Length];
+            _results[action] = results;
             foreach (var (i, node) in _nodes.Index())
                 Tools.Keys.Send(
                     node, new KeyStep(action, Context.Revision, file, _made?.Envelopes[i] ?? default), effects,

@@ -19,13 +19,18 @@ namespace Ocf.Changes;
 /// </remarks>
 internal sealed class NodeStages(ChangeContext context, RevisionFollower follower)
 {
+    // The stage entries of the other nodes, by key.
     private readonly SortedList<string, Known> _entries = new(StringComparer.Ordinal);
+
+    // What the network was last told: the learners and removed nodes to reach, and the old keys of the removed ones.
     private NodeContact[] _outsiders = [];
     private RemovedNodeKey[] _keys = [];
     private bool _acceptsStrangers;
 
     // By member: the incarnation that has stored its own removal as it left.
     private readonly ulong[] _storedRemoval = new ulong[NodeSet.Capacity];
+
+    // Whether a write that settles an entry is in progress.
     private bool _isSettling;
     private bool _isDue;
     private long _timer;
@@ -107,22 +112,29 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
                 _isSettling = false;
                 break;
             case ChangeTimer timer when timer.Id == _timer:
-                _timer = 0;
-                _isDue = true;
-                foreach (var each in _entries.Values) Probe(each, effects);
+                OnTimer(effects);
                 break;
         }
     }
 
+    /// <summary>Keeps the timer running while any entry is unsettled, and settles at most one entry each time it fires.</summary>
     /// <param name="isChanging">A change is under way at this node, and may have written entries.</param>
     public void Advance(bool isChanging, Effects effects)
     {
         var isDue = _isDue;
         _isDue = false;
         if (_timer != 0 || !context.IsCurrent || _entries.Values.All(each => each.Entry.Awaits == 0)) return;
-        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+        _timer = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
         if (!isDue || isChanging || _isSettling || follower.Newest != context.Revision) return;
         if (_entries.Values.FirstOrDefault(each => IsToSettle(each.Entry)) is { } open) Settle(open, effects);
+    }
+
+    private void OnTimer(Effects effects)
+    {
+        _timer = 0;
+        _isDue = true;
+        foreach (var each in _entries.Values) Probe(each, effects);
     }
 
     private Known? Find(NodeId node) => _entries.GetValueOrDefault(StageEntry.KeyOf(node));
@@ -134,6 +146,7 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     private bool IsBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
         && (node == Leaving || Find(node)?.Entry is { Stage: NodeStage.Removed, Awaits: > 0 });
 
+    /// <summary>Whether the entry is unsettled and this node must settle it. That falls to the member that wrote the entry (its sponsor), or to the coordinator while that member is away.</summary>
     private bool IsToSettle(StageEntry entry) => entry.Awaits > 0
         && context.Self == (context.Present.Contains(entry.Sponsor) ? entry.Sponsor : context.View?.Coordinator);
 
@@ -146,8 +159,15 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
             if (!key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
             _entries.Remove(key);
             if (EntryText.Read<StageEntry>(value) is not { } entry || entry.Key != key) continue;
-            if (entry.Node.Id != context.Self) written.Add(_entries[key] = new Known(entry, position));
-            else AddedBy = entry.Stage == NodeStage.Learner ? entry.Awaits : AdditionIn(entry);
+            if (entry.Node.Id == context.Self)
+            {
+                AddedBy = entry.Stage == NodeStage.Learner ? entry.Awaits : AdditionIn(entry);
+                continue;
+            }
+
+            var tracked = new Known(entry, position);
+            _entries[key] = tracked;
+            written.Add(tracked);
         }
 
         NodeContact[] outsiders =
@@ -220,11 +240,11 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
             {
                 KeyFile = entry.KeyFile, Tombstone = entry.Tombstone, RetiredKey = entry.RetiredKey,
             };
+        // A new node whose addition has failed leaves no entry behind.
+        var isFailedAddition = stage == NodeStage.Removed && entry is { Stage: NodeStage.Learner, WasRemoved: false };
         var actions = new List<StateAction>
         {
-            stage == NodeStage.Removed && entry is { Stage: NodeStage.Learner, WasRemoved: false }
-                ? new(StateActionKind.Remove, entry.Key)
-                : EntryText.WriteOf(entry.Key, settled),
+            isFailedAddition ? new(StateActionKind.Remove, entry.Key) : EntryText.WriteOf(entry.Key, settled),
         };
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(ClearAttributes(entry));
         var next = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));

@@ -13,9 +13,14 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class OwnStage(ChangeContext context, RevisionFollower follower, NodeStages stages)
 {
+    // The newest stage of this node that it has stored or that a member has reported.
     private StageRecord _last = new(NodeStage.Voter, Generation: 0, Revision: 0, Position: 0);
+
+    // As a learner: the last answer sent, which lists the members with which this node has had a round trip.
     private LearnerReport _answer = new(Position: 0, NodeSet.Empty);
     private bool _supportsStages;
+
+    // Whether this incarnation started as a removed node.
     private bool _hasStoodDown;
     private bool _hearsPeers;
     private bool _isLeaving;
@@ -32,11 +37,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         switch (input.Event)
         {
             case Started started:
-                _supportsStages = started.Speaks.Contains(FeatureLevel.Stages);
-                _hasStoodDown = started.IsRemoved;
-                _last = started.Records.OfType<StageRecord>()
-                    .FirstOrDefault(each => each.Generation == context.GenerationNumber, _last);
-                if (_hasStoodDown) AskMembers(effects);
+                OnStarted(started, effects);
                 break;
             case ChangeTimer timer when timer.Id == _timer:
                 AskMembers(effects);
@@ -53,6 +54,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
             case StageReport report when IsForThisNode(report):
                 OnReport(input.From, report, effects);
                 break;
+            // A stage that differs from the one at the start is durable now.
             case StageStored when input.From == context.Self && IsRemoved != _hasStoodDown:
                 EndIncarnation(effects);
                 break;
@@ -61,8 +63,18 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         // Persist the removal now: this node will be gone at the commit, and may next start where no member can reach
         // it.
         if (!_isLeaving || !IsToBeRemoved || IsRemoved) return;
-        effects.Write(_last = new StageRecord(NodeStage.Removed, context.GenerationNumber, Revision: 0, Position: 0));
+        _last = new StageRecord(NodeStage.Removed, context.GenerationNumber, Revision: 0, Position: 0);
+        effects.Write(_last);
         if (context.Level >= FeatureLevel.Tombstones) effects.Send(context.Present - context.Self, new StageStored());
+    }
+
+    private void OnStarted(Started started, Effects effects)
+    {
+        _supportsStages = started.Speaks.Contains(FeatureLevel.Stages);
+        _hasStoodDown = started.IsRemoved;
+        _last = started.Records.OfType<StageRecord>()
+            .FirstOrDefault(each => each.Generation == context.GenerationNumber, _last);
+        if (_hasStoodDown) AskMembers(effects);
     }
 
     private bool IsForThisNode(StageReport report) => _supportsStages
@@ -72,7 +84,8 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
     private void AskMembers(Effects effects)
     {
         effects.Send(context.Configuration.MemberNodes - context.Self, new StageWanted(IsStopping: !_isIdle));
-        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+        _timer = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
     }
 
     private void OnReport(NodeId from, StageReport report, Effects effects)
@@ -103,6 +116,7 @@ internal sealed class OwnStage(ChangeContext context, RevisionFollower follower,
         if (report.Stage != NodeStage.Learner || _hasStoodDown || _isLeaving) return;
         var before = _answer.Position == report.Position ? _answer.Members : NodeSet.Empty;
         _answer = new LearnerReport(report.Position, report.IsHeard ? before + from : before);
+        // Tell all reached members when the set has grown, and otherwise only answer the sender.
         effects.Send(_answer.Members == before ? NodeSet.Of(from) : _answer.Members, _answer);
     }
 

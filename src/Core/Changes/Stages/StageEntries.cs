@@ -64,9 +64,10 @@ internal static class EntryText
     /// Null if the value is missing or invalid, for example because an administrator wrote it by hand.
     /// </returns>
     public static T? Read<T>(string? value)
-        where T : class, IWirePart<T> =>
-        value is not null && Base64.IsValid(value) && new Payload(Convert.FromBase64String(value)) is var data
-        && data.Holds<T>(_ => true)
-            ? data.Unpack<T>()
-            : null;
+        where T : class, IWirePart<T>
+    {
+        if (value is null || !Base64.IsValid(value)) return null;
+        var data = new Payload(Convert.FromBase64String(value));
+        return data.Holds<T>(_ => true) ? data.Unpack<T>() : null;
+    }
 }

@@ -22,9 +22,15 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
     // By removed node: until when it counts as active if no further report arrives.
     private readonly Instant[] _activeUntil = new Instant[NodeSet.Capacity];
     private NodeSet _active;
+
+    // Until when starts are held in case a removed node is about to be heard.
     private Instant _listensUntil;
+
+    // The newest revision in the replicated state when it was loaded.
     private ulong _storedRevision;
     private bool _wasCurrent;
+
+    // Whether the node has applied the stored revision, or has got as far with it as it can.
     private bool _hasApplied;
     private bool _isHeld;
     private long _timer;
@@ -59,7 +65,10 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
             && (context.Revision >= _storedRevision || (follower.Newest >= _storedRevision && follower.IsAtRest));
         var waitsForRemoved = !_active.IsEmpty || now < _listensUntil;
         if (waitsForRemoved && _timer == 0)
-            effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+        {
+            _timer = context.NextId();
+            effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer));
+        }
         var isHeld = waitsForRemoved || (_wasCurrent && !_hasApplied);
         if (isHeld != _isHeld) effects.Raise(new StartsHeld(isHeld));
         _isHeld = isHeld;
@@ -86,6 +95,7 @@ internal sealed class StartHold(ChangeContext context, RevisionFollower follower
     private void OnRemovedNode(Instant now, OutsiderHeard heard, Effects effects)
     {
         var isSuspected = _active.Contains(heard.Node) || now < _listensUntil;
+        // Null if the message does not show whether the node runs resources.
         bool? isActive = heard.Message switch
         {
             Heartbeat { History.State: ServiceState.Serving } => true,

@@ -30,9 +30,7 @@ internal sealed class Strangers(ChangeContext context, NodeStages stages, Remova
                 stages.AcceptStrangers(IsStranded, effects);
                 break;
             case OutsiderHeard heard when IsStranded && IsNewMember(heard):
-                Trusted += heard.Node;
-                effects.Raise(new StrangerTrusted(heard.Node));
-                removal.AskForProofs(heard.Node, effects);
+                OnNewMember(heard.Node, effects);
                 break;
         }
     }
@@ -44,13 +42,24 @@ internal sealed class Strangers(ChangeContext context, NodeStages stages, Remova
     public void OnQuorumDecided(Effects effects)
     {
         if (IsStranded && _timer == 0)
-            effects.After(context.Configuration.Timing.Patience, new ChangeTimer(_timer = context.NextId()));
+        {
+            _timer = context.NextId();
+            effects.After(context.Configuration.Timing.Patience, new ChangeTimer(_timer));
+        }
         if (IsStranded) return;
         _timer = 0;
         Trusted = NodeSet.Empty;
         stages.AcceptStrangers(accepts: false, effects);
     }
 
+    private void OnNewMember(NodeId node, Effects effects)
+    {
+        Trusted += node;
+        effects.Raise(new StrangerTrusted(node));
+        removal.AskForProofs(node, effects);
+    }
+
+    /// <summary>Whether the sender shows that it was added after its removal, or has no tombstone and belongs to this cluster and generation.</summary>
     private bool IsNewMember(OutsiderHeard heard) => (heard.Message, stages.EntryOf(heard.Node)) switch
     {
         (AddedAgain added, { Stage: NodeStage.Removed } tombstone) => added.Revision > tombstone.Revision,

@@ -25,6 +25,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     // By key file: the content of a replaced key as read on this machine; empty if it could not be read.
     private readonly SortedList<string, Payload> _retiredKeys = new(StringComparer.Ordinal);
     private ReadRetiredKey? _reading;
+
+    // The removed nodes that have reported that they run nothing, and whose tombstones are to be acknowledged.
     private NodeSet _stoodDown;
     private bool _isWriting;
 
@@ -144,6 +146,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         var used = removed.Aggregate(context.Configuration.AllNodes, (nodes, each) => nodes + each.Node.Id);
         var unused = Math.Max(atLeast, used.IndexLimit);
         if (unused < NodeSet.Capacity) return new(new NodeId((byte)unused), Refusal: "");
+        // Prefer a wiped node's number to an acknowledged one's, and then the oldest removal.
         var free = removed.Where(each => each.Tombstone != TombstoneState.Open)
             .OrderByDescending(each => each.Tombstone).ThenBy(each => each.Revision).FirstOrDefault();
         if (free is not null) return new(free.Node.Id, Refusal: "");

@@ -24,7 +24,10 @@ internal sealed class AttributeChanges
     {
         Invariant.That(set.Name.IsValid);
         if (!_changes.TryGetValue(set.Name.Key, out var change))
-            _changes.Add(set.Name.Key, change = new AttributeChange(set.Name));
+        {
+            change = new AttributeChange(set.Name);
+            _changes.Add(set.Name.Key, change);
+        }
         change.Value = set.Value;
         change.IsDampened = set.Delay > TimeSpan.Zero;
         change.HasNewer = change.IsUnderWay;
@@ -118,7 +121,7 @@ internal sealed class AttributeChange(AttributeName name)
     /// <summary>Whether a value has been submitted to the replicated state and is not yet applied.</summary>
     public bool IsUnderWay { get; set; }
 
-    /// <summary>The value is newer than the one under way.</summary>
+    /// <summary>Whether the value is newer than the submitted one, and must be submitted next.</summary>
     public bool HasNewer { get; set; }
 
     /// <summary>The command under way removes the attribute.</summary>

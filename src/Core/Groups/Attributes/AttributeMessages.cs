@@ -66,7 +66,7 @@ internal sealed partial record AttributeOwner(
 [Wire]
 internal sealed partial record ListedAttribute(AttributeName Name, [Max(StateLimits.Value)] string Value);
 
-/// <summary>An attribute as it is now. Null: there is none of that name.</summary>
+/// <summary>The current value of an attribute. A null value means that there is no attribute of that name.</summary>
 public readonly record struct AttributeValue(AttributeName Name, string? Value)
 {
     /// <summary>

@@ -57,7 +57,7 @@ public readonly partial record struct AttributeName(
     /// </summary>
     public static AttributeName Ticket(string ticket) => new("ticket", ticket, "state");
 
-    /// <summary>The resource whose promotion score it is; null if it is none.</summary>
+    /// <summary>If this attribute is a promotion score, the resource that it is for; else null.</summary>
     public string? PromotedResource =>
         Name.StartsWith(Promotion, StringComparison.Ordinal) ? Name[Promotion.Length..] : null;
 
@@ -69,12 +69,14 @@ public readonly partial record struct AttributeName(
         && System.Text.Encoding.UTF8.GetByteCount(Key) <= StateLimits.Key;
 
     /// <summary>Parses a key of the replicated state; null if the key is not that of an attribute.</summary>
-    public static AttributeName? Of(string key) =>
-        key.StartsWith(Prefix, StringComparison.Ordinal) && key.AsSpan(Prefix.Length).Count(StateLimits.Below) == 2
-        && key[Prefix.Length..].Split(StateLimits.Below) is [var scope, var owner, var name]
-        && IsPlain(scope) && IsPlain(owner) && IsPlain(name)
-            ? new AttributeName(scope, owner, name)
-            : null;
+    public static AttributeName? Of(string key)
+    {
+        if (!key.StartsWith(Prefix, StringComparison.Ordinal)) return null;
+        // StateLimits.Below is the separator of a key's parts. Counting first avoids splitting other keys.
+        if (key.AsSpan(Prefix.Length).Count(StateLimits.Below) != 2) return null;
+        if (key[Prefix.Length..].Split(StateLimits.Below) is not [var scope, var owner, var name]) return null;
+        return IsPlain(scope) && IsPlain(owner) && IsPlain(name) ? new AttributeName(scope, owner, name) : null;
+    }
 
     /// <summary>
     /// Returns the key of the parent entry of a node's transient attributes, which records the boot of the machine in

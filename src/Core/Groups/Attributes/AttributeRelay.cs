@@ -22,10 +22,15 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private const string Marks = ClusterEntry.Prefix + "relayed/";
     private const int PageBytes = 24_000;
 
+    // The entries that remote nodes need: attributes, markers and operator commands.
     private readonly SortedDictionary<string, RelayedEntry> _known = new(StringComparer.Ordinal);
+
+    // By node index, in this view: the number of the last page sent, and of the last command received.
     private ulong[] _sent = new ulong[configuration.Nodes.Count];
     private ulong[] _lastReceived = new ulong[configuration.Nodes.Count];
     private NodeSet _readers;
+
+    // The current view if this node is its coordinator and has quorum; else null.
     private View? _coordinatedView;
     private bool _wasCurrent;
 
@@ -54,15 +59,10 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         switch (input.Event)
         {
             case QuorumDecided decided:
-                _coordinatedView = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
-                _readers = NodeSet.Empty;
-                Array.Clear(_sent);
-                Array.Clear(_lastReceived);
+                OnQuorumDecided(decided);
                 break;
             case Reconfigured { Next: var next }:
-                configuration = next;
-                next.AllNodes.MakeRoomIn(ref _sent);
-                next.AllNodes.MakeRoomIn(ref _lastReceived);
+                OnReconfigured(next);
                 break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);
@@ -105,6 +105,21 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private string MarkOf(NodeId node) => Marks + configuration.NameOf(node);
 
+    private void OnQuorumDecided(QuorumDecided decided)
+    {
+        _coordinatedView = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
+        _readers = NodeSet.Empty;
+        Array.Clear(_sent);
+        Array.Clear(_lastReceived);
+    }
+
+    private void OnReconfigured(ClusterConfiguration next)
+    {
+        configuration = next;
+        next.AllNodes.MakeRoomIn(ref _sent);
+        next.AllNodes.MakeRoomIn(ref _lastReceived);
+    }
+
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
         Invariant.That(_readers.IsEmpty || _wasCurrent && _coordinatedView?.Remotes.Contains(_readers) == true);
@@ -142,6 +157,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             }
 
             page.Add(entry);
+            // The fixed share for each entry keeps a page within its maximum number of entries.
             bytes += Encoding.UTF8.GetByteCount(entry.Key + entry.Value) + PageBytes / AttributesRelayed.MaxEntries;
         }
 
@@ -175,11 +191,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         Invariant.That((mark?.Changed ?? 0) >= given.Revision); // Otherwise it would be retried forever.
         // An earlier coordinator may have brought the same command to the log first.
         var result = mark?.Value == given.Mark ? new StateResult(StateOutcome.Done, mark.Changed) : done.Result;
+        // Retry if the command may have failed only because the marker had another revision than expected.
         if (result.Outcome != StateOutcome.Done && (mark?.Changed ?? 0) != given.Revision)
             Submit(given.From, given.Asked, mark?.Changed ?? 0, effects);
         else
             effects.Send(given.From, new RelayedCommandDone(given.Asked.View, given.Asked.Number, result));
     }
 
+    /// <summary>A remote node's command that this node has submitted, with the value that it writes to the marker and the revision that it expects the marker to have.</summary>
     private sealed record Given(NodeId From, CommandRelayed Asked, string Mark, ulong Revision);
 }

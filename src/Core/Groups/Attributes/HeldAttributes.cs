@@ -11,6 +11,7 @@ internal sealed class HeldAttributes
     // A hold lasts at most this many quiet periods, so that one node's flapping value cannot hide those of the others.
     private const int MaxCalms = 3;
 
+    // By the attribute's name alone, so that the changes of all nodes share one hold.
     private readonly SortedDictionary<string, Hold> _holds = new(StringComparer.Ordinal);
     private long _changes;
 
@@ -23,12 +24,18 @@ internal sealed class HeldAttributes
         if (!_holds.TryGetValue(name.Name, out var hold))
         {
             if (calm is null) return false;
-            _holds.Add(name.Name, hold = new Hold(now, calm.Value, Names: []));
+            hold = new Hold(now, calm.Value, Names: []);
+            _holds.Add(name.Name, hold);
         }
 
         if (!hold.Names.Contains(name)) hold.Names.Add(name);
-        if ((now - hold.Since + hold.Calm).Ticks <= MaxCalms * hold.Calm.Ticks)
-            effects.After(hold.Calm, new AttributeRests(name.Name, hold.LastChange = ++_changes));
+        var mayExtend = (now - hold.Since + hold.Calm).Ticks <= MaxCalms * hold.Calm.Ticks;
+        if (mayExtend)
+        {
+            _changes++;
+            hold.LastChange = _changes;
+            effects.After(hold.Calm, new AttributeRests(name.Name, hold.LastChange));
+        }
         Invariant.That(hold.LastChange > 0); // A timer ends each hold.
         return true;
     }

@@ -36,13 +36,21 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly string _diskKey = AttributeName.Disk(configuration.NameOf(self)).Key;
     private HeldAttributes? _held;
     private string[] _overdueScores = [];
+
+    // The value that this node's disk attribute should have, or null while the disk has room.
     private string? _disk;
+
+    // The id of the machine's current boot.
     private string _boot = "";
     private ulong _generation;
     private bool _hasLoadedEntries;
     private bool _isBootRenewed;
+
+    // The two differ while quorum is pending: it is then neither lost nor confirmed by votes.
     private bool _isQuorate;
     private bool _hasVotes;
+
+    // Whether this node's copy has been up to date at some time since its start.
     private bool _wasCurrent;
     private View? _view;
 
@@ -97,9 +105,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         switch (input.Event)
         {
             case Started started:
-                Invariant.That(!_hasLoadedEntries);
-                _boot = started.Boot;
-                _generation = started.Generation?.Number ?? 0;
+                OnStarted(started);
                 break;
             case SetAttribute set:
                 OnSet(set, effects);
@@ -114,18 +120,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 OnDone(change, done.Result, effects);
                 break;
             case QuorumDecided decided:
-                if (decided.IsLost || decided.View.Id != _view?.Id) _changes.MarkAllLate();
-                _view = decided.View;
-                _isQuorate = !decided.IsLost;
-                _hasVotes = decided.Quorate;
-                _isCatchingUp = configuration.MemberNodes.Contains(self);
-                _held?.ReleaseAll(Find, effects);
-                if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
+                OnQuorumDecided(decided, effects);
                 break;
             case StateCurrent current:
-                _isCatchingUp = false;
-                _currentIn = current.View;
-                if (_view?.Coordinator == self) ReportCurrent(current, effects);
+                OnStateCurrent(current, effects);
                 break;
             case Reconfigured reconfigured:
                 // Report all attributes again, because placement may now depend on different ones.
@@ -161,6 +159,31 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         state.Add("changes under way", _changes.Count);
     }
 
+    private void OnStarted(Started started)
+    {
+        Invariant.That(!_hasLoadedEntries);
+        _boot = started.Boot;
+        _generation = started.Generation?.Number ?? 0;
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        if (decided.IsLost || decided.View.Id != _view?.Id) _changes.MarkAllLate();
+        _view = decided.View;
+        _isQuorate = !decided.IsLost;
+        _hasVotes = decided.Quorate;
+        _isCatchingUp = configuration.MemberNodes.Contains(self);
+        _held?.ReleaseAll(Find, effects);
+        if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
+    }
+
+    private void OnStateCurrent(StateCurrent current, Effects effects)
+    {
+        _isCatchingUp = false;
+        _currentIn = current.View;
+        if (_view?.Coordinator == self) ReportCurrent(current, effects);
+    }
+
     /// <summary>
     /// Reports that the attributes are current, and counts remote nodes as catching up until they have registered their
     /// boot. Until then a rebooted remote node still has its old attributes.
@@ -186,7 +209,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             .. _changes.All.Where(each => each.IsOverdue && each.Name.Owner == _self && _currentIn == _view?.Id)
                 .Select(each => each.Name.PromotedResource).OfType<string>(),
         ];
-        if (!resources.SequenceEqual(_overdueScores)) effects.Raise(new ScoresOverdue(_overdueScores = resources));
+        if (resources.SequenceEqual(_overdueScores)) return;
+        _overdueScores = resources;
+        effects.Raise(new ScoresOverdue(resources));
     }
 
     private NodeSet FindUnrenewedRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
@@ -237,12 +262,18 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
     }
 
+    private bool IsValid(SetAttribute set)
+    {
+        if (!set.Name.IsValid || set.Delay < TimeSpan.Zero || set.Delay > SetAttribute.MaxDelay) return false;
+        var isArbitratedTicket =
+            set.Name == AttributeName.Ticket(set.Name.Owner) && configuration.FindArbitrated(set.Name.Owner) is { };
+        return !isArbitratedTicket;
+    }
+
     private void OnSet(SetAttribute set, Effects effects)
     {
         var isOwn = set.Name.Owner == _self;
-        var refusal = !set.Name.IsValid || set.Delay < TimeSpan.Zero || set.Delay > SetAttribute.MaxDelay
-            || (set.Name == AttributeName.Ticket(set.Name.Owner) && configuration.FindArbitrated(set.Name.Owner) is { })
-            ? StateOutcome.Invalid
+        var refusal = !IsValid(set) ? StateOutcome.Invalid
             : _changes.IsFull ? StateOutcome.Busy
             : isOwn || _isQuorate ? default(StateOutcome?)
             : StateOutcome.Unavailable;
@@ -310,6 +341,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             ? new StateAction(StateActionKind.Set, key, value)
             : new StateAction(StateActionKind.Remove, key);
         var expected = (change.IsLate ? change.Expected : null) ?? _known.GetValueOrDefault(key).Revision;
+        // Only a node's write to its own non-permanent attribute is unconditional.
         StateCondition[] conditions = change.Name.Owner == _self && change.Name.Scope != AttributeName.Permanent
             ? []
             : [new(key, expected)];
@@ -348,6 +380,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         : _changes.Find((name with { Owner = _self }).Key) is { IsDampened: true } ? configuration.Timing.Token
         : null;
 
+    /// <summary>Holds a change back to debounce it. Returns false if the change must be reported at once.</summary>
+    private bool TryHold(Instant now, AttributeName name, Effects effects)
+    {
+        _held ??= new();
+        return _held.TryHold(now, name, QuietPeriodOf(name), effects);
+    }
+
     private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
     {
         Invariant.That(changed.IsWhole || _hasLoadedEntries);
@@ -363,8 +402,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
-            if (changed.IsWhole || !(_held ??= new()).TryHold(now, name, QuietPeriodOf(name), effects))
-                values.Add(AttributeValue.Of(name, entry));
+            var isHeld = !changed.IsWhole && TryHold(now, name, effects);
+            if (!isHeld) values.Add(AttributeValue.Of(name, entry));
             // Submit delayed changes of this attribute now, so that what several nodes detect at once is reported
             // together.
             foreach (var delayed in _changes.ReleaseDelayed(name)) Submit(delayed, effects);

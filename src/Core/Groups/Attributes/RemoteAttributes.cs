@@ -16,6 +16,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
 
     private readonly Queue<ComponentCommand> _waiting = new();
     private readonly SortedDictionary<string, ClusterEntry> _decisions = new(StringComparer.Ordinal);
+
+    // The entries of the list that is being received in parts.
     private List<ClusterEntry> _parts = [];
     private View? _view;
     private ulong _received;
@@ -30,10 +32,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         switch (input.Event)
         {
             case QuorumDecided decided:
-                _view = decided.Quorate ? decided.View : null;
-                _received = 0;
-                _parts = [];
-                if (_view is not null) Ask(_view, effects);
+                OnQuorumDecided(decided, effects);
                 break;
             case Reconfigured changed:
                 timing = changed.Next.Timing;
@@ -49,12 +48,25 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
                 if (_waiting.Count == 1) SendNext(effects);
                 break;
             case RelayedCommandDone done when done.View == _view?.Id && done.Number == _done + 1 && _waiting.Count > 0:
-                _done++;
-                if (_waiting.Dequeue().Purpose is { } purpose)
-                    effects.Raise(new ComponentCommandDone(purpose, done.Result, Seen: []));
-                SendNext(effects);
+                OnCommandDone(done, effects);
                 break;
         }
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        _view = decided.Quorate ? decided.View : null;
+        _received = 0;
+        _parts = [];
+        if (_view is not null) Ask(_view, effects);
+    }
+
+    private void OnCommandDone(RelayedCommandDone done, Effects effects)
+    {
+        _done++;
+        var command = _waiting.Dequeue();
+        if (command.Purpose is { } purpose) effects.Raise(new ComponentCommandDone(purpose, done.Result, Seen: []));
+        SendNext(effects);
     }
 
     /// <summary>
@@ -79,6 +91,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     {
         Invariant.That(_view is not null);
         Invariant.That(_received > 0 || relayed.IsWhole); // The first message has all attributes.
+        // The parts of one list must agree on whether it is complete. If not, report the coordinator's message as faulty.
         if (_received > 0 && _unfinished is { } last && last.IsWhole != relayed.IsWhole)
         {
             effects.Dispute(_view.Coordinator, relayed);

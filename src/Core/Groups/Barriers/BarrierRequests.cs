@@ -7,7 +7,7 @@ namespace Ocf.Groups;
 /// others must name the same rules.
 /// </summary>
 /// <param name="Count">With <see cref="BarrierParties.Count"/>: how many parties a generation has.</param>
-/// <param name="Nodes">With <see cref="BarrierParties.Nodes"/>: their names.</param>
+/// <param name="Nodes">With <see cref="BarrierParties.Nodes"/>: the names of the nodes that must each have a party.</param>
 [Wire(25, 16), Since(2)]
 public sealed partial record JoinBarrier(
     [Max(SessionLimits.Name)] string Barrier,
@@ -22,13 +22,13 @@ public sealed partial record JoinBarrier(
 /// <summary>Which parties a generation waits for.</summary>
 public enum BarrierParties
 {
-    /// <summary>A number of them, in the order in which they enter.</summary>
+    /// <summary>A fixed number of parties, taken in the order in which they enter.</summary>
     Count,
 
-    /// <summary>All that had joined when the first one entered.</summary>
+    /// <summary>All parties that had joined when the first one entered.</summary>
     Joined,
 
-    /// <summary>One on each of some nodes.</summary>
+    /// <summary>One party on each of the listed nodes.</summary>
     Nodes,
 }
 
@@ -94,7 +94,7 @@ public enum BarrierTimeout
 /// <param name="Generation">Counts from one.</param>
 /// <param name="Party">The id of the party that receives this answer.</param>
 /// <param name="Parties">
-/// For a release: the parties in the order in which they entered. The first is the serial party.
+/// For a release: the parties in the order in which they entered. The first is the serial party, which POSIX barriers single out in each generation.
 /// </param>
 /// <param name="Nodes">The nodes of the lost parties, or of the stragglers as far as these are known.</param>
 [Wire(25, 18), Since(2)]
@@ -114,7 +114,7 @@ public enum BarrierOutcome
     /// <summary>This party has timed out or withdrawn, and was not counted. It can enter again.</summary>
     Withdrawn,
 
-    /// <summary>The client must request that the nodes are fenced. Another answer follows.</summary>
+    /// <summary>The client must request the fencing of the stragglers' nodes. Another answer follows.</summary>
     Fence,
 
     /// <summary>The barrier is broken and gone, because a party was lost.</summary>

@@ -40,10 +40,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
                 configuration = changed.Next;
                 break;
             case JoinBarrier join:
-                var nodes = NodeSet.Empty;
-                foreach (var name in join.Nodes) nodes += configuration.FindNode(name) ?? default;
-                var rules = new BarrierRules(join.Parties, join.Count, nodes, join.OnLoss);
-                effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, Session: null, rules.Pack()));
+                OnJoin(join, effects);
                 break;
             case EnterBarrier enter:
                 effects.Raise(new SessionRequest(enter.Call, Prefix, enter.Party, enter.Arrival.Pack()));
@@ -53,6 +50,15 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
                 effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, Prefix));
                 break;
         }
+    }
+
+    private void OnJoin(JoinBarrier join, Effects effects)
+    {
+        var nodes = NodeSet.Empty;
+        // Validation has ensured that every name is known.
+        foreach (var name in join.Nodes) nodes += configuration.FindNode(name) ?? default;
+        var rules = new BarrierRules(join.Parties, join.Count, nodes, join.OnLoss);
+        effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, Session: null, rules.Pack()));
     }
 
     private string? Objection(ClientRequest request) => request switch
@@ -79,10 +85,16 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     /// Validates a call that another node submits on behalf of a client, by the same rules as a local request.
     /// </summary>
     private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
-        ? call.Data.Holds<BarrierRules>(rules => rules.Nodes.IsEmpty == (rules.Parties != BarrierParties.Nodes)
-            && (rules.Parties == BarrierParties.Count
-                ? rules.Count is >= 1 and <= SessionLimits.Programs
-                : rules.Count == 0))
+        ? call.Data.Holds<BarrierRules>(AreValid)
         : call.Data.Holds<BarrierArrival>(arrival =>
             !(arrival.Timeout < TimeSpan.Zero || arrival.Timeout > SessionLimits.Timeout));
+
+    private static bool AreValid(BarrierRules rules)
+    {
+        var hasValidNodes = rules.Parties == BarrierParties.Nodes ? !rules.Nodes.IsEmpty : rules.Nodes.IsEmpty;
+        var hasValidCount = rules.Parties == BarrierParties.Count
+            ? rules.Count is >= 1 and <= SessionLimits.Programs
+            : rules.Count == 0;
+        return hasValidNodes && hasValidCount;
+    }
 }

@@ -39,17 +39,27 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private readonly RevisionIntake _intake = new();
     private AgreedText _newest = configuration.Agreed;
     private (string Text, ulong Digest) _digested = ("", 0);
+
+    // Writes the newest revision back into a replicated state that has lost it. Null while that is not needed.
     private RevisionWriter? _restoring;
     private NodeSet _remotes;
+
+    // The nodes whose protocol level is too low to ask for a revision, and that get one with the next offer.
     private NodeSet _cannotAsk;
+
+    // The nodes outside the configuration from which this node accepts revisions.
     private NodeSet _strangers;
     private Instant _nextOffer;
     private Connectivity? _connectivity;
+
+    // A view that will settle the running revision once its members' heartbeats show the same settings.
     private View? _unsettled;
     private ulong _written;
     private int _level;
     private bool _hasHeardPeer;
     private bool _wasCurrent;
+
+    // Whether this node's hand-edited file is to be replaced by the committed revision of the same number.
     private bool _dropsEdit;
 
     // Set while the cluster file may be from another history: how and when the node started, and the peers that may be
@@ -115,35 +125,28 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         switch (input.Event)
         {
             case Started started:
-                _level = started.Level;
-                if (started.Records is [SettledRecord kept]) Settled = new(_written = kept.Number, kept.Nodes);
+                OnStarted(started);
                 break;
             case ViewInstalled installed:
-                _level = installed.View.Level;
-                if (isRemote) Ask(installed.View.Coordinator, effects);
-                else _remotes = installed.View.Remotes;
-                Settle(installed.View, effects);
+                OnViewInstalled(installed.View, effects);
                 break;
             case ConnectivityChanged heard:
                 _connectivity = heard.Connectivity;
                 if (_unsettled is { } view) Settle(view, effects);
                 break;
             case ChangeSettled settled when settled.Number > Settled.Number:
-                effects.Raise(new RevisionSettled(Settled = settled));
+                Settled = settled;
+                effects.Raise(new RevisionSettled(settled));
                 break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);
                 break;
             case ComponentCommandDone done when done.Purpose == _restoring:
-                if (_restoring.TryAdvance(done) && !_restoring.IsCommitted) effects.Raise(_restoring.Next(_restoring));
-                else _restoring = null;
+                ContinueRestoring(_restoring, done, effects);
                 break;
             case PeerDiffers { Release: "" } differs
                 when Math.Max(_level, differs.OwnLevel) >= FeatureLevel.ConfigurationChanges || differs.LowLevel > 0:
-                _dropsEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
-                Ask(differs.Node, effects);
-                if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges)
-                    Offer(input.Now, differs.Node, effects);
+                OnPeerDiffers(input.Now, differs, effects);
                 break;
             case Reconfigured reconfigured:
                 configuration = reconfigured.Next;
@@ -158,26 +161,73 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
             case ChangeWanted wanted:
-                var isFork = wanted is { After: > 0, Digest: not 0 } && wanted.After == _newest.Number
-                    && wanted.Digest != DigestOf(_newest);
-                GiveNewer(input.From, isFork ? wanted.After - 1 : wanted.After, effects);
+                OnChangeWanted(input.From, wanted, effects);
                 break;
             case ChangeGiven given when HasChanged(input.From, given.Number, given.Text, effects):
                 Learn(new AgreedText(given.Number, given.Text), effects);
                 break;
             case RevisionPart part when part.Index > 0 || HasChanged(input.From, part.Number, part.Text, effects):
-                if (_intake.Receive(input, part, configuration.Timing, effects) is { } whole
-                    && HasChanged(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
+                OnPart(input, part, effects);
                 break;
             case RevisionPartWanted(var number, var index):
-                var revision = number == configuration.Agreed.Number ? configuration.Agreed : _newest;
-                Give(input.From, revision, index, effects);
+                OnPartWanted(input.From, number, index, effects);
                 break;
         }
     }
 
     public void Describe(StateText state) =>
         state.Add("newest change", _newest.Number.ToString(CultureInfo.InvariantCulture));
+
+    private void OnStarted(Started started)
+    {
+        _level = started.Level;
+        if (started.Records is not [SettledRecord stored]) return;
+        _written = stored.Number;
+        Settled = new(stored.Number, stored.Nodes);
+    }
+
+    private void OnViewInstalled(View view, Effects effects)
+    {
+        _level = view.Level;
+        if (isRemote) Ask(view.Coordinator, effects);
+        else _remotes = view.Remotes;
+        Settle(view, effects);
+    }
+
+    private void ContinueRestoring(RevisionWriter writer, ComponentCommandDone done, Effects effects)
+    {
+        var hasAdvanced = writer.TryAdvance(done);
+        if (hasAdvanced && !writer.IsCommitted) effects.Raise(writer.Next(writer));
+        else _restoring = null;
+    }
+
+    /// <summary>Asks a peer with another configuration for its revision, and offers it this node's if the peer's protocol level is too low to ask.</summary>
+    private void OnPeerDiffers(Instant now, PeerDiffers differs, Effects effects)
+    {
+        _dropsEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
+        Ask(differs.Node, effects);
+        if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) Offer(now, differs.Node, effects);
+    }
+
+    private void OnChangeWanted(NodeId from, ChangeWanted wanted, Effects effects)
+    {
+        // If the peer has another text under the same number, send it this node's text too.
+        var isFork = wanted is { After: > 0, Digest: not 0 } && wanted.After == _newest.Number
+            && wanted.Digest != DigestOf(_newest);
+        GiveNewer(from, isFork ? wanted.After - 1 : wanted.After, effects);
+    }
+
+    private void OnPart(in Input input, RevisionPart part, Effects effects)
+    {
+        if (_intake.Receive(input, part, configuration.Timing, effects) is not { } whole) return;
+        if (HasChanged(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
+    }
+
+    private void OnPartWanted(NodeId from, ulong number, int index, Effects effects)
+    {
+        var revision = number == configuration.Agreed.Number ? configuration.Agreed : _newest;
+        Give(from, revision, index, effects);
+    }
 
     /// <summary>
     /// Tracks which peers may be sent the revision of a leftover cluster file. A wiped node keeps its file, and if that
@@ -237,6 +287,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (_dropsEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
         var order = string.CompareOrdinal(text, 0, _newest.Text, 0, StateLimits.Value);
+        // The sender has the losing text, so send it the winning one.
         if (order < 0) Give(from, _newest, part: 0, effects);
         return order > 0;
     }
@@ -284,9 +335,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         var number = configuration.Agreed.Number;
         _unsettled = null;
         if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
-        if (ViewQuorum.Of(view, configuration) is { } quorum
-                ? quorum.Ruling.Outcome != QuorumOutcome.Won
-                : !new Votes(configuration.Nodes).IsMajority(view.Nodes)) return;
+        var hasMajority = ViewQuorum.Of(view, configuration) is { } quorum
+            ? quorum.Ruling.Outcome == QuorumOutcome.Won
+            : new Votes(configuration.Nodes).IsMajority(view.Nodes);
+        if (!hasMajority) return;
         // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
         if (_connectivity?.Differing(view.Nodes, configuration).IsEmpty == false)
         {
@@ -295,7 +347,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         }
 
         Invariant.That(_level >= FeatureLevel.ConfigurationChanges); // Level 1 views have no votes.
-        effects.Write(new SettledRecord(_written = number, configuration.AllNodes));
+        _written = number;
+        effects.Write(new SettledRecord(number, configuration.AllNodes));
         if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);
     }
 

@@ -110,6 +110,7 @@ internal sealed class RevisionEntries
     public IEnumerable<string> ExpiredBy(AgreedText next)
     {
         var expired = new List<string>();
+        // The new revision counts too.
         var count = 1;
         var bytes = next.Text.Length;
         foreach (var number in Numbers.Reverse())
@@ -121,7 +122,8 @@ internal sealed class RevisionEntries
                 ConfigurationChanges.KeyOf(number),
             ];
             bytes += keys.Sum(key => ValueOf(key).Length);
-            if (++count > MaxKept || bytes > MaxKeptBytes) expired.InsertRange(0, keys);
+            count++;
+            if (count > MaxKept || bytes > MaxKeptBytes) expired.InsertRange(0, keys);
         }
 
         return expired;

@@ -19,12 +19,14 @@ internal sealed class RevisionIntake
         var silence = input.Now - _askedAt;
         if ((part.Number, part.Digest) != _fetched)
         {
-            if (part.Index > 0 || (_parts.Count > 0 && part.Number <= _fetched.Number && silence < timing.Token))
-                return null;
+            // Switch to another revision only at its first part. A transfer that is making progress yields only to a newer revision.
+            var keepsTransfer = _parts.Count > 0 && part.Number <= _fetched.Number && silence < timing.Token;
+            if (part.Index > 0 || keepsTransfer) return null;
             _parts.Clear();
             _fetched = (part.Number, part.Digest);
         }
 
+        // An unexpected part repeats the last request, but at most once per heartbeat interval.
         if (part.Index == _parts.Count) _parts.Add(part.Text);
         else if (silence < timing.Heartbeat) return null;
         if (_parts.Count < part.Count)

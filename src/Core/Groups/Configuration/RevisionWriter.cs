@@ -58,7 +58,8 @@ internal sealed class RevisionWriter(
         // The value of a multi-part revision's entry does not show who wrote it, so compare the state revision too.
         var isOwn = entry.Changed == done.Result.Revision || entry.Value == revision.Text;
         if (!isOwn) return false;
-        _conditions.Add(new StateCondition(_writes.Dequeue().Key, entry.Changed));
+        _writes.Dequeue();
+        _conditions.Add(new StateCondition(write.Key, entry.Changed));
         return true;
     }
 }

@@ -18,10 +18,14 @@ internal sealed class DeliveryBuffer(SubscriptionList subscriptions, QuorumRules
     /// <param name="only">The only client that receives the message; null for all of the group.</param>
     public void Receive(string group, MessageTold message, ProgramCall? only)
     {
+        // Only a reply has a single recipient, and About is the number of the message that it answers.
         Invariant.That((only is null) == (message.About == 0));
         foreach (var subscription in subscriptions.Of(group))
-            if ((only is null || subscription.Id == only) && subscription.Receive(message))
-                _hearing.Add(subscription);
+        {
+            if (only is not null && subscription.Id != only) continue;
+            var beginsBatch = subscription.Receive(message);
+            if (beginsBatch) _hearing.Add(subscription);
+        }
     }
 
     /// <summary>Sends each client its buffered messages as one batch.</summary>

@@ -77,6 +77,7 @@ internal sealed class GroupClients
     }
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
+    /// <param name="together">The nodes that move from the old view to the new one together with this node.</param>
     public void EndView(NodeSet together) =>
         _ends = together.Contains(_begun?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_view, together);
 
@@ -96,13 +97,17 @@ internal sealed class GroupClients
         _own.EndView(effects);
         _introductions.Begin(view.Nodes, together);
         foreach (var (group, from) in _long.Unfinished.ToArray())
-            if (!together.Contains(from.Node) && _long.Abandon(group, from, effects))
-                _states.Ask(group);
+        {
+            if (together.Contains(from.Node)) continue;
+            // A request for the group's state may have been waiting for the end of this long message.
+            if (_long.Abandon(group, from, effects)) _states.Ask(group);
+        }
         foreach (var (group, gone) in lost)
             _members.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
         if (_introductions.HaveEnded()) Unite(effects);
         Quorum.Renew(_view, place: 0, effects);
         foreach (var subscription in _subscriptions.All)
+            // A listener (a client that is not a member) that joined between two views has no member list yet.
             if (subscription is { IsMember: false, IsIn: false })
                 subscription.ReportAll(view, _table.MembersOf(subscription.Group), effects);
             // Ask again, because members that were not asked before may admit the client.

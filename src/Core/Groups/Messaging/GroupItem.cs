@@ -79,7 +79,7 @@ public enum QuorumCheck
 /// <param name="Content">The message, or the text that describes a member.</param>
 /// <param name="IsSafe">No client receives it before all members of the view have it.</param>
 /// <param name="IsPart">More of the same message follows from the same client.</param>
-/// <param name="To">The client that it is about.</param>
+/// <param name="To">The other client that the item concerns, such as the one that is expelled or answered.</param>
 /// <param name="Rules">The rules with which a client joins.</param>
 /// <param name="State">Whether a client that joins keeps the state of the group.</param>
 /// <param name="IsRest">An earlier part of the same message has come from the same client.</param>
@@ -108,8 +108,12 @@ public sealed partial record GroupItem(
     /// <summary>The longest content, in bytes. A longer message is sent in parts.</summary>
     public const int MaxContent = 32 << 10;
 
-    /// <summary>What numbers and framing take at most, in bytes.</summary>
+    /// <summary>The maximum size of an item's numbers and framing, in bytes.</summary>
     public const int Overhead = 128;
+
+    // The maximum encoded sizes of one node set in the rules, and of a process.
+    private const int BytesPerSet = 11;
+    private const int BytesPerProcess = 20;
 
     internal bool IsMessage => Kind is GroupItemKind.Said or GroupItemKind.Replied;
 
@@ -128,8 +132,8 @@ public sealed partial record GroupItem(
         _ => true,
     };
 
-    /// <summary>How many bytes it takes in a message at most.</summary>
+    /// <summary>Returns the maximum number of bytes that the item takes in a message.</summary>
     public int CountBytes() =>
-        Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0)
-        + (Process is null ? 0 : 20);
+        Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group)
+        + BytesPerSet * (Rules.Own?.Sets.Count ?? 0) + (Process is null ? 0 : BytesPerProcess);
 }

@@ -90,11 +90,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         switch (input.Event)
         {
             case ItemsDue:
-                Invariant.That(_isDue);
-                _isDue = _clients.Quorum.HasAsked = false;
-                _clients.Deliveries.Release(effects);
-                _turns?.Send(effects);
-                if (_turns is not null) Deliver(isEnding: false, effects);
+                OnItemsDue(effects);
                 break;
             case JoinGroup join:
                 _clients.Join(join, _turns?.View, effects);
@@ -151,6 +147,17 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         state.Add("programs in groups", Programs);
     }
 
+    private void OnItemsDue(Effects effects)
+    {
+        Invariant.That(_isDue);
+        _isDue = false;
+        // The quorum decisions that the last step asked for have arrived by now.
+        _clients.Quorum.HasAsked = false;
+        _clients.Deliveries.Release(effects);
+        _turns?.Send(effects);
+        if (_turns is not null) Deliver(isEnding: false, effects);
+    }
+
     private void OnViewInstalled(View view, Effects effects)
     {
         Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
@@ -159,14 +166,19 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         if (_table.Count > 0 || HasWork) _change.Begin(effects);
     }
 
-    /// <summary>Checks each message of the present view before its handler runs.</summary>
+    /// <summary>Checks each message of the present view before its handler runs. Returns false, and reports the message, if its sender may not send it or it contradicts this node's state.</summary>
     private bool Admits(NodeId from, Message message, Effects effects)
     {
         if ((_change?.View ?? _turns?.View) is not { } view || OrderScreen.ViewOf(message) != view.Id) return true;
-        if (!OrderScreen.MaySend(from, message, _self, view)) effects.Reject(from, message);
-        else if (!(_change?.Fits(from, message) ?? _turns?.Fits(from, message) ?? true)) effects.Dispute(from, message);
-        else return true;
-        return false;
+        if (!OrderScreen.MaySend(from, message, _self, view))
+        {
+            effects.Reject(from, message);
+            return false;
+        }
+
+        var fitsState = _change?.Fits(from, message) ?? _turns?.Fits(from, message) ?? true;
+        if (!fitsState) effects.Dispute(from, message);
+        return fitsState;
     }
 
     /// <summary>Handles an input during a view change.</summary>
@@ -206,6 +218,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         }
     }
 
+    /// <summary>Delivers the remaining items of the previous view, and starts the order of the new one.</summary>
     private void Begin(OrderChange change, Effects effects)
     {
         var view = change.View;

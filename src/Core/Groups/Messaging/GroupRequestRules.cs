@@ -15,8 +15,10 @@ internal static class GroupRequestRules
         foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
             if (NodesOf(names, configuration) is { } set) sets.Add(set);
             else return null;
-        if (sets.Count > QuorumSets.MaxSets || sets.Count > 0 != (join.Rules.Quorum == GroupQuorumRule.Sets))
-            return null;
+        // Sets must be listed exactly if the rule uses them. Any two must overlap, so that only one side can have quorum.
+        var usesSets = join.Rules.Quorum == GroupQuorumRule.Sets;
+        var hasSets = sets.Count > 0;
+        if (sets.Count > QuorumSets.MaxSets || hasSets != usesSets) return null;
         if (!sets.All(set => configuration.MemberNodes.Contains(set) && sets.All(set.Overlaps))) return null;
         // Clients that list the same sets in another order name the same rules.
         var own = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);

@@ -44,7 +44,7 @@ public sealed partial record JoinGroup(
 /// Reports the members that have joined and left. The first such answer lists all members, of which only the client
 /// itself is new. A member that is listed again has changed its text.
 /// </summary>
-/// <param name="View">The view of the node, as one number. It grows.</param>
+/// <param name="View">The id of the node's view, packed into one number that grows with each view.</param>
 [Wire(11, 17), Since(2)]
 public sealed partial record GroupChanged(
     ulong View,
@@ -90,13 +90,13 @@ public enum GoneReason
 [Wire(11, 27), Since(2)]
 public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : ClientAnswer;
 
-/// <summary>The view of the cluster in which all that follows happens, whether or not the members change.</summary>
+/// <summary>Reports a new view of the cluster, to which all later answers belong. It is sent even if the group's members do not change.</summary>
 /// <param name="Nodes">The names of its nodes, oldest first.</param>
 [Wire(11, 31), Since(2)]
 public sealed partial record GroupViewBegins(ulong View, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes)
     : ClientAnswer;
 
-/// <summary>A client wants to join, and needs a member that lets it in.</summary>
+/// <summary>Asks a member whether the described client may join the group.</summary>
 [Wire(11, 24), Since(2)]
 public sealed partial record GroupAsked(MemberJoined Program) : ClientAnswer;
 
@@ -120,7 +120,7 @@ public enum GroupStateStep
     /// <summary>This member must send its current state to another one.</summary>
     Wanted,
 
-    /// <summary>The client will get the state, and has nothing to do before that.</summary>
+    /// <summary>The client will get the state, and must wait for it.</summary>
     Coming,
 
     /// <summary>The state will include all messages up to this point.</summary>
@@ -164,24 +164,21 @@ public sealed partial record Outsider([Max(255)] string Node, ProgramProcess Pro
 [Wire(11, 30), Since(2)]
 public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 
-/// <summary>A client sends a message to a group. It is answered once this node has it in the common order.</summary>
+/// <summary>A client sends messages to a group. The request is answered once this node has them in the total order.</summary>
 /// <param name="Member">
 /// The number of the open call by which this client joined or listens to the group, or zero.
 /// </param>
 /// <param name="IsSafe">No client receives it before all nodes of the view have it.</param>
 /// <param name="IsPart">
-/// More of the last message follows with the next request. That needs <c>Member</c>. A long message is done only if
-/// each of its parts is.
+/// The last of the messages is incomplete, and continues in the next request. That needs <c>Member</c>. A long message succeeds only if each of its parts does.
 /// </param>
 /// <param name="NeedsQuorum">It is sent only while the group has quorum.</param>
 /// <param name="Once">
 /// An idempotency key chosen by the client: a second request with the same key in this group sends nothing, and gets
 /// the same answer as the first. Empty for none, and for the parts of a long message.
 /// </param>
-/// <param name="Node">With a key: the name of the node that was asked first.</param>
-/// <param name="Life">
-/// With a key: the incarnation of that node as a member. Any other incarnation or node sends nothing, and answers
-/// Unknown.
+/// <param name="Node">If there is a key: the name of the node to which the request was first sent.</param>
+/// <param name="Life">If there is a key: the incarnation of that node. Any other incarnation or node sends nothing, and answers <c>Unknown</c>.</param>
 /// </param>
 [Wire(11, 19), Since(2)]
 public sealed partial record SayInGroup(
@@ -200,7 +197,7 @@ public sealed partial record SayInGroup(
     /// <summary>The most bytes of all parts of a message.</summary>
     public const int MaxLength = 16 << 20;
 
-    /// <summary>Without <c>Member</c>: as <see cref="JoinGroup.Process"/>.</summary>
+    /// <summary>The sender's process, used if it has no <c>Member</c> call. See <see cref="JoinGroup.Process"/>.</summary>
     public ProgramProcess? Process { get; init; }
 
     public override ClientAccess Needs => ClientAccess.Use;

@@ -8,10 +8,10 @@ namespace Ocf.Groups;
 /// </summary>
 /// <param name="IsClosed">Only members may send.</param>
 /// <param name="AsksMembers">A client joins only when a member lets it in.</param>
-/// <param name="Quorum">When the members in one partition may act for the group.</param>
-/// <param name="Voters">The nodes whose votes count for that; none for all nodes of the cluster.</param>
-/// <param name="NeedsCluster">The nodes of the partition must have quorum too.</param>
-/// <param name="Own">The rule <see cref="GroupQuorumRule.Sets"/>; absent with any other.</param>
+/// <param name="Quorum">The rule that decides when the members in one partition may act for the group.</param>
+/// <param name="Voters">The nodes whose votes count for that rule. Empty means all nodes of the cluster.</param>
+/// <param name="NeedsCluster">The partition must have the cluster's quorum too.</param>
+/// <param name="Own">The sets for the rule <see cref="GroupQuorumRule.Sets"/>; absent with any other rule.</param>
 /// <param name="IsPrimaryOnly">Every message needs quorum, so the members in other partitions receive none.</param>
 [Wire]
 public readonly partial record struct GroupRules(
@@ -34,7 +34,7 @@ public enum GroupQuorumRule
     /// <summary>Always: every partition goes on.</summary>
     None,
 
-    /// <summary>When the nodes there have quorum.</summary>
+    /// <summary>When the partition has the cluster's quorum.</summary>
     Cluster,
 
     /// <summary>When the nodes that have members have more than half of the votes.</summary>

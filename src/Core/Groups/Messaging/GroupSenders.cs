@@ -21,7 +21,9 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         var rules = table.RulesOf(say.Group) ?? subscription?.Rules ?? default;
         speech.NeedsQuorum |= rules.IsPrimaryOnly;
         var check = Check(say.Group, rules, speech.NeedsQuorum);
-        if ((WhyNot(say, subscription) ?? (check is null ? GroupOutcome.NoQuorum : null)) is { } refusal)
+        var reason = WhyNot(say, subscription);
+        if (reason is null && check is null) reason = GroupOutcome.NoQuorum;
+        if (reason is { } refusal)
         {
             if (subscription is not null) Abandon(subscription, say.IsPart ? refusal : null);
             speech.End(refusal, effects);
@@ -48,9 +50,9 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
                 Process: process,
                 Quorum: check.GetValueOrDefault());
             own.Add(item, speech);
-            subscription?.Unfinished = isPart
-                ? (speech, (subscription.Unfinished?.Bytes ?? 0) + content.Bytes.Length)
-                : null;
+            if (subscription is null) continue;
+            var bytesSoFar = (subscription.Unfinished?.Bytes ?? 0) + content.Bytes.Length;
+            subscription.Unfinished = isPart ? (speech, bytesSoFar) : null;
         }
 
         Invariant.That(say.IsPart == subscription is { IsWithinMessage: true });
@@ -111,6 +113,7 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         return needsQuorum && item.Quorum != QuorumCheck.Passed ? GroupOutcome.NoQuorum : null;
     }
 
+    /// <summary>Abandons a long message if its latest part was already answered at the previous check, and no further part has come since.</summary>
     public void OnRestDue(RestDue due, Effects effects)
     {
         if (subscriptions.Find(due.Group, due.Subscription) is not { } subscription) return;

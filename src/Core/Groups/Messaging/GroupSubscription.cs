@@ -57,7 +57,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     /// </summary>
     public (PendingSend Last, int Bytes)? Unfinished { get; set; }
 
-    /// <summary>A <see cref="RestDue"/> is set.</summary>
+    /// <summary>Whether a <see cref="RestDue"/> timer is pending, which checks that the client goes on with its long message.</summary>
     public bool IsWatched { get; set; }
 
     /// <summary>
@@ -107,7 +107,9 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         for (var i = 0; i < _received.Count; i++)
         {
             bytes += _received[i].Content.Bytes.Length;
-            if (bytes < MaxAnswer && i - first + 1 < ItemsOrdered.MaxItems && i + 1 < _received.Count) continue;
+            var isAnswerFull = bytes >= MaxAnswer || i - first + 1 >= ItemsOrdered.MaxItems;
+            var isLastMessage = i + 1 == _received.Count;
+            if (!isAnswerFull && !isLastMessage) continue;
             Answer(new GroupSaid(_received.GetRange(first, i + 1 - first)), effects);
             first = i + 1;
             bytes = 0;
@@ -196,7 +198,8 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
         _held = null;
         var message = held.FindIndex(answer => answer is GroupSaid);
         var loss = held.IndexOf(Loss);
-        if (message >= 0 && (loss < 0 ? !isQuorate : loss > message))
+        var isLossMissingOrLate = loss < 0 ? !isQuorate : loss > message;
+        if (message >= 0 && isLossMissingOrLate)
         {
             held.Remove(Loss);
             held.Insert(message, Loss);

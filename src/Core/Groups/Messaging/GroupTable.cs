@@ -43,7 +43,7 @@ internal sealed class GroupTable
         return null;
     }
 
-    /// <summary>The next groups by name, and how many members they have.</summary>
+    /// <summary>Returns one page of the groups whose names sort after the given one, each with its number of members.</summary>
     public IReadOnlyList<GroupSize> After(string name)
     {
         Invariant.That(_groups.Values.All(entry => entry.Members.Count > 0));
@@ -59,7 +59,11 @@ internal sealed class GroupTable
     public bool Add(string group, ProgramCall id, MemberEntry member)
     {
         Invariant.That(id.Life > 0);
-        if (!_groups.TryGetValue(group, out var entry)) _groups.Add(group, entry = new Entry { Rules = member.Rules });
+        if (!_groups.TryGetValue(group, out var entry))
+        {
+            entry = new Entry { Rules = member.Rules };
+            _groups.Add(group, entry);
+        }
         if (!entry.Members.TryAdd(id, member)) return false;
         Count++;
         return true;
@@ -69,7 +73,8 @@ internal sealed class GroupTable
     public MemberEntry? Change(string group, ProgramCall id, Func<MemberEntry, MemberEntry> change)
     {
         if (!MembersOf(group).TryGetValue(id, out var member)) return null;
-        var changed = _groups[group].Members[id] = change(member);
+        var changed = change(member);
+        _groups[group].Members[id] = changed;
         Invariant.That(changed.Rules == member.Rules); // A member's rules stand for the group's.
         return changed;
     }

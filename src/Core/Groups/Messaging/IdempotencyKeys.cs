@@ -21,6 +21,7 @@ internal sealed class IdempotencyKeys(string node)
     public PendingSend? Admit(SayInGroup say, ulong incarnation, Effects effects)
     {
         var speech = new PendingSend(say.Call, say.Messages.Count, say.NeedsQuorum);
+        // Once is the key. Node and Life name the node and incarnation that keep it.
         if (say.Once == "") return speech;
         if (say.Node != node || say.Life != incarnation)
         {
@@ -28,6 +29,7 @@ internal sealed class IdempotencyKeys(string node)
             return null;
         }
 
+        // The length keeps different pairs of group and key from giving the same text.
         var key = $"{say.Group.Length} {say.Group}{say.Once}";
         if (!_speeches.TryGetValue(key, out var first))
         {

@@ -12,6 +12,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages messages)
 {
+    // The nodes that have not finished announcing their members.
     private NodeSet _unannounced;
     private bool _haveBegun;
 
@@ -33,6 +34,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         Announce();
     }
 
+    /// <summary>Whether the item may come next in the order. During a merge only announcements may, and afterwards none.</summary>
     public bool Expects(GroupItem item) =>
         item.IsIntroduction ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty;
 

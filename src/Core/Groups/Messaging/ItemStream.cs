@@ -24,7 +24,7 @@ internal sealed class ItemStream(OrderId id)
     /// <summary>The position up to which all members of the view have every item.</summary>
     public ulong Stable { get; private set; }
 
-    /// <param name="first">The place of the first of the items.</param>
+    /// <param name="first">The position of the first of the items.</param>
     public void Append(ulong first, IReadOnlyList<GroupItem> items)
     {
         Invariant.That(first == Received + 1);
@@ -36,7 +36,7 @@ internal sealed class ItemStream(OrderId id)
         Stable = Math.Max(Stable, stable);
         Invariant.That(Stable <= Received);
         var unneeded = (int)(Math.Min(Stable, Delivered) - _before);
-        // Trim in batches to limit moves, but early, because the garbage collector copies whatever is still kept.
+        // Trim once a quarter of the items is unneeded. Batches limit the moves, but trimming early matters too, because the garbage collector copies whatever is still kept.
         if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _before += (ulong)unneeded;
@@ -56,7 +56,7 @@ internal sealed class ItemStream(OrderId id)
 
     public bool Keeps(ulong place) => place > _before && place <= Received;
 
-    /// <summary>Items from a place on, as many as fit a message.</summary>
+    /// <summary>Returns the items from a position on, as many as fit into a message.</summary>
     public IReadOnlyList<GroupItem> From(ulong place)
     {
         Invariant.That(place > _before);

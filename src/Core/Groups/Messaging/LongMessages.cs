@@ -29,6 +29,7 @@ internal sealed class LongMessages(SubscriptionList subscriptions)
     public bool OnPart(GroupItem item)
     {
         Invariant.That(item is { Kind: GroupItemKind.Said } and ({ IsPart: true } or { IsRest: true }));
+        // If a continuation is the first part that this node sees, the beginning is missing.
         Begin(item, isTorn: item.IsRest);
         var isWhole = !_torn.Contains((item.Group, item.From));
         if (!item.IsPart) End(item.Group, item.From);

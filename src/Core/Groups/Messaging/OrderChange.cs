@@ -14,9 +14,12 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
 {
     private const int MaxBackoff = 6;
 
+    // On the coordinator: each member's report by node index, and the members that have all planned items.
     private readonly OrderEnds?[] _ends = new OrderEnds?[view.Nodes.IndexLimit];
     private NodeSet _ended;
     private bool _isBegun;
+
+    // The part of the coordinator's plan that concerns this node, or null until the plan arrives.
     private PlannedEnd? _plan;
 
     public View View => view;

@@ -14,6 +14,7 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The most bytes of their contents.</summary>
     private const int MaxBytes = 16 << 20;
 
+    // Items that were sent and are not delivered yet, and items that wait for this node's turn.
     private readonly Queue<Item> _sent = new();
     private readonly Queue<Item> _new = new();
 
@@ -33,7 +34,7 @@ internal sealed class OwnItems(NodeId self)
 
     public bool IsFull => Count >= Max || _bytes >= MaxBytes;
 
-    /// <summary>Items that cannot be refused, such as the rest of a message, have doubled the limit.</summary>
+    /// <summary>Whether items that cannot be refused, such as the rest of a long message, have filled the queue to twice its limit.</summary>
     public bool IsCongested => Count >= 2 * Max || _bytes >= 2 * MaxBytes;
 
     public GroupServiceTold Service => new(GroupItem.MaxContent, MaxBytes, (ulong)_bytes, IsFull);
@@ -42,6 +43,7 @@ internal sealed class OwnItems(NodeId self)
 
     public bool IsOwn(ProgramCall client) => client.Node == self && client.Life == Incarnation;
 
+    /// <summary>Returns a new id for a client of this node.</summary>
     public ProgramCall NextCall()
     {
         Invariant.That(Incarnation > 0);

@@ -25,7 +25,8 @@ internal sealed class PendingSend(ClientCall call, int messages, bool needsQuoru
     public void Settle(GroupOutcome outcome, Effects effects)
     {
         Invariant.That(Left > 0);
-        if (--Left == 0) End(outcome, effects);
+        Left--;
+        if (Left == 0) End(outcome, effects);
         else _soFar = With(outcome);
     }
 

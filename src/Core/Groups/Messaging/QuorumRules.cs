@@ -3,8 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Tracks which nodes have members of each group, and whether the group has quorum on this node (paper 4.3.2). It
-/// raises each change of the nodes, and passes the resulting decision on to the clients.
+/// Tracks which nodes have members of each group, and whether the group has quorum on this node (paper 4.3.2). When those nodes change, it raises <c>GroupNodesChanged</c>. The <c>GroupQuorum</c> component answers with <c>GroupQuorumDecided</c>, which this class passes on to the clients.
 /// </summary>
 internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptions)
 {
@@ -14,16 +13,17 @@ internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptio
     /// </summary>
     public const int MaxDynamic = 128;
 
-    // The nodes with members now, and at the first join of the group.
+    // By group: the nodes that have members now, and where in the total order the group's first member joined.
     private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _quorate = new(StringComparer.Ordinal);
 
-    /// <summary>A change was raised, and the decision about it may be on its way within this node.</summary>
+    /// <summary>Whether a <c>GroupNodesChanged</c> was raised whose decision may not have arrived yet. The caller pauses delivery meanwhile, and resets this flag.</summary>
     public bool HasAsked { get; set; }
 
     /// <summary>Whether the group has quorum; null if it has no quorum rule.</summary>
     public bool? IsQuorate(string group) => _quorate.TryGetValue(group, out var isQuorate) ? isQuorate : null;
 
+    /// <summary>Whether another group with these rules may be created. Only dynamic voting (<c>LastView</c>) has a limit.</summary>
     public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
         || table.Names.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamic;
 
@@ -40,8 +40,7 @@ internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptio
     }
 
     /// <summary>
-    /// Raises the nodes of every group again, in a new view and after a merge. Each side learnt of the other at a
-    /// different position of the order, and dynamic voting needs all nodes to name the same position.
+    /// Raises <c>GroupNodesChanged</c> for every group, even an unchanged one, in a new view and after a merge. Dynamic voting identifies a vote by its position in the total order, so all nodes must name the same position. Without this they would not, because each side of a merge learns of the other's members at a different point.
     /// </summary>
     public void Renew(ulong view, ulong place, Effects effects)
     {
@@ -51,6 +50,9 @@ internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptio
     }
 
     /// <summary>Recomputes which nodes have members of the group, and raises an event if that has changed.</summary>
+    /// <param name="view">The packed id of the current view.</param>
+    /// <param name="place">The position of the last delivered item in that view's total order.</param>
+    /// <param name="isAnew">Whether to raise the event even if nothing has changed.</param>
     public void Check(string group, ulong view, ulong place, Effects effects, bool isAnew = false)
     {
         var rules = table.RulesOf(group);

@@ -19,11 +19,17 @@ internal sealed class Sequencer(View view)
     public const int MaxAhead = MaxUnstable + MaxOpen * Turns.MaxBatches;
 
     private readonly Queue<NodeId> _waiting = new();
+
+    // The last position of each batch that some member has yet to confirm.
     private readonly Queue<ulong> _unstable = new();
+
+    // By node index: the last position that the member has confirmed.
     private readonly ulong[] _received = new ulong[NodeSet.Capacity];
     private ulong _given;
     private ulong _ended;
     private ulong _lastSafe;
+
+    // The position up to which every member has received all items.
     private ulong _stable;
     private ulong _announcedStable;
 
@@ -65,7 +71,8 @@ internal sealed class Sequencer(View view)
     public OrderStable CreateStableNotice()
     {
         Invariant.That(HasUpdates);
-        return new OrderStable(view.Id, _announcedStable = _stable);
+        _announcedStable = _stable;
+        return new OrderStable(view.Id, _stable);
     }
 
     private void Confirm(NodeId member, ulong received)

@@ -33,6 +33,7 @@ internal sealed class StateTransfers(
         {
             if (!members.TryGetValue(subscription.Id, out var member) || member.State != MemberState.Wanted) continue;
             if (subscription.Missed.Count > 0 || messages.IsDivided(group)) continue;
+            // A request is still in progress. The default value stands for the request to go on without any donor.
             if (subscription.Asked is { } asked && (asked == default || members.ContainsKey(asked))) continue;
             var keeper = table.KeeperOf(group) ?? default;
             Invariant.That(keeper != subscription.Id);
@@ -75,6 +76,7 @@ internal sealed class StateTransfers(
         subscriptions.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);
     }
 
+    /// <summary>Lets a new member go on without the state, unless a member that has it has appeared since the request.</summary>
     public void OnLost(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.StateLost && item.To == default);

@@ -33,7 +33,10 @@ internal sealed class SubscriptionList
     public void Add(GroupSubscription subscription)
     {
         if (!_groups.TryGetValue(subscription.Group, out var subscriptions))
-            _groups.Add(subscription.Group, subscriptions = []);
+        {
+            subscriptions = [];
+            _groups.Add(subscription.Group, subscriptions);
+        }
         subscriptions.Add(subscription);
         _calls.Add((subscription.Call.Session, subscription.Call.Number), subscription);
         Invariant.That(_calls.Count >= _groups.Count);

@@ -70,8 +70,10 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     /// </summary>
     public void OnOrdered(ItemsOrdered batch, Effects effects)
     {
-        if (batch.First <= stream.Received || _mine == _present || _early.ContainsKey(batch.First)
-            || (batch.First > stream.Received + 1 && _early.Count == Sequencer.MaxAhead))
+        var isDuplicate = batch.First <= stream.Received || _early.ContainsKey(batch.First);
+        var isOwnTurn = _mine == _present;
+        var isTooFarAhead = batch.First > stream.Received + 1 && _early.Count == Sequencer.MaxAhead;
+        if (isDuplicate || isOwnTurn || isTooFarAhead)
         {
             Dispute(batch, effects);
             return;
@@ -151,6 +153,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         else Dispute(batch, effects);
     }
 
+    /// <summary>Reports that the batch contradicts this member's state, so that its sender or this node is at fault.</summary>
     private static void Dispute(ItemsOrdered batch, Effects effects) =>
         effects.Dispute(batch.Items[0].From.Node, batch);
 
@@ -161,6 +164,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         stream.OnStable(batch.Stable);
         if (batch.EndsTurn) _present++;
         _batchesInTurn = batch.EndsTurn ? 0 : _batchesInTurn + 1;
+        // A safe item is confirmed at once, because its delivery waits for every member's confirmation.
         if (_sequencer is not null) _sequencer.Follow(batch);
         else _unconfirmed += batch.HasSafeItem() ? MaxUnconfirmed : 1;
     }

@@ -36,30 +36,22 @@ public sealed class GroupQueues : IComponent
     public void Step(in Input input, Effects effects)
     {
         const string prefix = WorkQueue.Prefix;
-        const int level = FeatureLevel.FailedMessages;
         switch (input.Event)
         {
             case ClientRequest request when Objection(request) is { } why:
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
             case PutInQueue put:
-                var plain = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority));
-                effects.Raise(CommandOf(plain, put.Once, put.Session, put.Call, put.Patience));
+                OnPut(put, effects);
                 break;
             case PutWithLimit put:
-                var limited = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority, Limit: (ulong)put.Attempts));
-                effects.Raise(CommandOf(limited, put.Once, put.Session, put.Call, put.Patience) with { Level = level });
+                OnPutWithLimit(put, effects);
                 break;
             case PutWithOrder put:
-                var entry = new QueuedEntry(put.Priority, Limit: (ulong)(put.Attempts ?? 0), Order: put.Order);
-                var command = CommandOf(
-                    Putting(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
-                effects.Raise(command with { Level = FeatureLevel.QueueRetries });
+                OnPutWithOrder(put, effects);
                 break;
-            case EditQueue(var queue, var number, var retries, var once, var timeout, var session) edit:
-                var data = new QueueEdit(number, retries).Pack();
-                var call = new StateAction(StateActionKind.Call, WorkQueue.MessagePrefix + queue, Data: data);
-                effects.Raise(CommandOf(call, once, session, edit.Call, timeout) with { Level = level });
+            case EditQueue edit:
+                OnEdit(edit, effects);
                 break;
             case ListQueue list:
                 effects.Raise(new StateQueried(list.Call, list));
@@ -68,8 +60,7 @@ public sealed class GroupQueues : IComponent
                 effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, Session: null, Data: default));
                 break;
             case TakeFromQueue take:
-                var intent = new WorkerAct(Finished: null).Pack();
-                effects.Raise(new SessionRequest(take.Call, prefix, take.Worker, intent) { CanUndo = true });
+                OnTake(take, effects);
                 break;
             case ReturnToQueue unseen:
                 effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));
@@ -79,6 +70,41 @@ public sealed class GroupQueues : IComponent
                 effects.Raise(new SessionRequest(finish.Call, prefix, worker, new WorkerAct(token).Pack()));
                 break;
         }
+    }
+
+    private static void OnPut(PutInQueue put, Effects effects)
+    {
+        var action = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority));
+        effects.Raise(CommandOf(action, put.Once, put.Session, put.Call, put.Patience));
+    }
+
+    private static void OnPutWithLimit(PutWithLimit put, Effects effects)
+    {
+        var action = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority, Limit: (ulong)put.Attempts));
+        var command = CommandOf(action, put.Once, put.Session, put.Call, put.Patience);
+        effects.Raise(command with { Level = FeatureLevel.FailedMessages });
+    }
+
+    private static void OnPutWithOrder(PutWithOrder put, Effects effects)
+    {
+        var entry = new QueuedEntry(put.Priority, Limit: (ulong)(put.Attempts ?? 0), Order: put.Order);
+        var command = CommandOf(Putting(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
+        effects.Raise(command with { Level = FeatureLevel.QueueRetries });
+    }
+
+    private static void OnEdit(EditQueue edit, Effects effects)
+    {
+        var data = new QueueEdit(edit.Number, edit.Retries).Pack();
+        var action = new StateAction(StateActionKind.Call, WorkQueue.MessagePrefix + edit.Queue, Data: data);
+        var command = CommandOf(action, edit.Once, edit.Session, edit.Call, edit.Patience);
+        effects.Raise(command with { Level = FeatureLevel.FailedMessages });
+    }
+
+    private static void OnTake(TakeFromQueue take, Effects effects)
+    {
+        // A worker that names no finished message asks for the next one.
+        var data = new WorkerAct(Finished: null).Pack();
+        effects.Raise(new SessionRequest(take.Call, WorkQueue.Prefix, take.Worker, data) { CanUndo = true });
     }
 
     private static StateAction Putting(string queue, string text, QueuedEntry entry) =>

@@ -15,15 +15,15 @@ internal sealed class QueueProcedure : StateProcedure
     internal override bool Owns(string key) =>
         _workers.Owns(key) || key.StartsWith(WorkQueue.MessagePrefix, StringComparison.Ordinal);
 
-    internal override bool Accepts(StateAction call) => call.Kind == StateActionKind.Publish
-        ? _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(put => put is
-        {
-            Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0, Uncounted: 0, IsFailing: false,
-            IsPaused: false,
-        })
-        : _workers.Owns(call.Key) ? _workers.Accepts(call)
-        : _workers.IsName(QueueOf(call))
-            && (IsTimer(call) ? call.Number > 0 : call.Data.Holds<QueueEdit>(_ => true));
+    internal override bool Accepts(StateAction call)
+    {
+        if (call.Kind == StateActionKind.Publish)
+            return _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(IsNewMessage);
+        if (_workers.Owns(call.Key)) return _workers.Accepts(call);
+        if (!_workers.IsName(QueueOf(call))) return false;
+        // The number of a timer is the revision at which the pause began.
+        return IsTimer(call) ? call.Number > 0 : call.Data.Holds<QueueEdit>(_ => true);
+    }
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {
@@ -44,6 +44,11 @@ internal sealed class QueueProcedure : StateProcedure
     internal override IEnumerable<StatusValue> StatusOf(StateEditor state) => QueueHealth.StatusOf(state);
 
     internal override IEnumerable<Finding> FindingsOf(StateEditor state) => QueueHealth.FindingsOf(state);
+
+    private static bool IsNewMessage(QueuedEntry entry) => entry is
+    {
+        Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0, Uncounted: 0, IsFailing: false, IsPaused: false,
+    };
 
     /// <summary>
     /// Whether the call is the timer that ends a pause, which is the only call with the key of a single message.

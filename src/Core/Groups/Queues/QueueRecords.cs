@@ -31,6 +31,9 @@ public sealed partial record QueuedEntry(
 
     private const int MaxPauseSeconds = 30;
 
+    /// <summary>Keeps the shift that doubles the pause from overflowing.</summary>
+    private const ulong MaxDoublings = 32;
+
     internal bool IsExhausted => Counted >= (Limit == 0 ? FirstAttempts : Limit);
 
     internal bool KeepsPlace => Order == QueueOrder.Strict || (Order != QueueOrder.Loose && Counted < FirstAttempts);
@@ -40,7 +43,7 @@ public sealed partial record QueuedEntry(
     /// the maximum.
     /// </summary>
     internal TimeSpan Pause =>
-        TimeSpan.FromSeconds(Math.Min(1L << (int)Math.Min(Counted - FirstAttempts, 32), MaxPauseSeconds));
+        TimeSpan.FromSeconds(Math.Min(1L << (int)Math.Min(Counted - FirstAttempts, MaxDoublings), MaxPauseSeconds));
 
     private ulong Counted => Attempts - Uncounted;
 }
@@ -48,13 +51,13 @@ public sealed partial record QueuedEntry(
 /// <summary>When later messages of a queue may pass one that is not finished.</summary>
 public enum QueueOrder
 {
-    /// <summary>After its first ten attempts, and while another worker has it.</summary>
+    /// <summary>They may pass it after its first ten attempts, and while another worker has it.</summary>
     Default,
 
     /// <summary>Never: no worker gets a message behind it until it is finished, removed or set aside.</summary>
     Strict,
 
-    /// <summary>After its first attempt, and while another worker has it.</summary>
+    /// <summary>They may pass it after its first attempt, and while another worker has it.</summary>
     Loose,
 }
 

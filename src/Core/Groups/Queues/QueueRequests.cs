@@ -4,7 +4,7 @@ namespace Ocf.Groups;
 
 /// <summary>A client puts a message into a queue. A <see cref="StateChanged"/> gives its number.</summary>
 /// <param name="Priority">From 0, the highest, to 3. A message passes those of lower priorities.</param>
-/// <param name="Once">See <see cref="StateCommand"/>.</param>
+/// <param name="Once">An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 [Wire(27, 16), Since(2), ReleasedAt(2)]
 public sealed partial record PutInQueue(
@@ -38,7 +38,7 @@ public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A worker is done with its message, which goes from the queue.</summary>
+/// <summary>A worker has finished its message, which is then removed from the queue.</summary>
 /// <param name="Worker">The number of the call by which the client has joined.</param>
 /// <param name="Token">The token of the <see cref="QueuedMessage"/>.</param>
 [Wire(27, 19), Since(2)]
@@ -52,8 +52,8 @@ public sealed partial record FinishInQueue(ulong Worker, ulong Token) : ClientRe
 [Wire(27, 20), Since(2)]
 public sealed partial record QueueTold(int Length) : ClientAnswer;
 
-/// <summary>A message that this worker alone has now.</summary>
-/// <param name="Number">No other message of any queue has the same.</param>
+/// <summary>A message that is now assigned to this worker alone.</summary>
+/// <param name="Number">The message's number, unique across all queues.</param>
 /// <param name="Attempt">Counts from one how often the message was given to a worker.</param>
 /// <param name="Token">Greater than that of each earlier attempt, so it can serve as a fencing token.</param>
 [Wire(27, 21), Since(2)]

@@ -22,7 +22,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     public const int MaxLength = 10_000;
 
     /// <summary>
-    /// These replace the priority in the keys of messages that are out of the line, and sort after every priority.
+    /// A message's key has a section and a number. The messages that can be handed out (the line) have their priority as the section. These two sections hold the others, and sort after every priority.
     /// </summary>
     private const string SetAside = "failed", Paused = "paused";
 
@@ -104,10 +104,15 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         return new QueueListed(listed, IsMore: false);
     }
 
-    protected override void OnJoin(Payload data) => Send(Add(new WorkerEntry()).Call, new QueueTold(Head.Length));
+    protected override void OnJoin(Payload data)
+    {
+        var worker = Add(new WorkerEntry());
+        Send(worker.Call, new QueueTold(Head.Length));
+    }
 
     protected override void OnAct(Worker member, Payload data)
     {
+        // Wish is the worker's request for a message, which either waits or has received the current one.
         Invariant.That(member.Data.Wish is not null || member.Data.Message == "");
         if (data.Unpack<WorkerAct>().Finished is { } token) Finish(member, token);
         else if (IsIdle(member)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
@@ -118,10 +123,13 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     {
         if (member.Data.Wish?.Number != request) return;
         // A message that was given meanwhile keeps its place and its attempts, because the client has not seen it.
-        if (CountedFor(member) is { } message && message.Data.Unpack<QueuedEntry>() is var entry)
+        if (CountedFor(member) is { } message)
+        {
+            var entry = message.Data.Unpack<QueuedEntry>();
             Update(message, State.Level < FeatureLevel.UnseenMessages
                 ? entry with { Uncounted = entry.Uncounted + 1 }
                 : entry with { Attempts = entry.Attempts - 1 });
+        }
         member.Data = new WorkerEntry();
     }
 
@@ -206,8 +214,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     private void Update(StateEntry message, QueuedEntry entry) => State.Put(message.Key, message.Value, entry.Pack());
 
     /// <summary>
-    /// Moves a message to another place. A key in the line is numbered by the current revision, so one command can move
-    /// several messages out of the line but only one into it.
+    /// Moves a message to another section. A key in the line is numbered by the current revision, so one command can move several messages out of the line but only one into it.
     /// </summary>
     private void Move(StateEntry message, string place, QueuedEntry entry)
     {

@@ -31,6 +31,7 @@ internal static class AttemptDisks
             named += node;
         }
 
+        // Leave out the zeros at the end.
         return disks[..(Array.FindLastIndex(disks, disk => disk > 0) + 1)];
     }
 

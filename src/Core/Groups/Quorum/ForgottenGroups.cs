@@ -16,7 +16,11 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 {
     private NodeSet _unheard;
     private bool _hadEmptyDisk;
+
+    // The number of this node's disk. A later disk has a higher one.
     private ulong _disk;
+
+    // The configured members as last stored. A difference means that nodes were added or removed.
     private NodeSet _voters;
     private ViewId _view;
 
@@ -55,7 +59,11 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
         // A store that was rolled back gets a new disk number. Under the old one it would deny the attempts that it has
         // lost.
         var wentBack = view.WentBack.Contains(self);
-        if (wentBack) effects.Write(new RenamedDiskRecord(_disk = Math.Max(_disk, view.IncarnationOf(self) - 1)));
+        if (wentBack)
+        {
+            _disk = Math.Max(_disk, view.IncarnationOf(self) - 1);
+            effects.Write(new RenamedDiskRecord(_disk));
+        }
         var isNewcomer = wentBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
         _hadEmptyDisk |= isNewcomer;
         if (isNewcomer || _voters != configured)
@@ -64,7 +72,11 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
             effects.Write(new UnheardRecord(_unheard, _hadEmptyDisk));
         }
 
-        if (_voters != configured) effects.Write(new VotersRecord(_voters = configured));
+        if (_voters != configured)
+        {
+            _voters = configured;
+            effects.Write(new VotersRecord(_voters));
+        }
         Invariant.That(configured.Contains(_unheard), configured, _unheard); // A removed node would never answer.
         if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, After: ""));
     }
@@ -87,8 +99,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     }
 }
 
-/// <summary>What a node may not know of earlier primaries.</summary>
-/// <param name="MayBeAny">Some node has yet to name its groups.</param>
+/// <summary>The reasons why a node may not know of earlier primaries.</summary>
+/// <param name="MayBeAny">Any group may be a forgotten one, because some node has yet to name its groups.</param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 /// <param name="Disk">See <see cref="PrimaryKnown.Disk"/>.</param>
 internal readonly record struct Forgetting(bool MayBeAny, bool HadEmptyDisk, ulong Disk = 0);

@@ -33,6 +33,8 @@ public sealed class GroupQuorum : IComponent
     private readonly SortedDictionary<NodeId, GroupNamesWanted> _early = [];
     private ClusterConfiguration _configuration;
     private View? _view;
+
+    // The first view whose protocol level guards first primaries against lost disks, or null before it.
     private ViewId? _guardedSince;
     private ulong _lastNumber;
     private bool _isClusterQuorate;
@@ -68,8 +70,7 @@ public sealed class GroupQuorum : IComponent
                 OnNodesChanged(changed, effects);
                 break;
             case QuorumDecided decided:
-                _isClusterQuorate = decided.Quorate;
-                foreach (var (group, (isOwn, _)) in _quorate.ToArray()) Decide(group, isOwn, effects);
+                OnClusterQuorumDecided(decided, effects);
                 break;
             case PrimaryKnown known when known.From != input.From:
             case PrimaryTried tried when !tried.Nodes.Nodes.Contains(input.From):
@@ -88,10 +89,7 @@ public sealed class GroupQuorum : IComponent
                 OnViewInstalled(installed.View, effects);
                 break;
             case VotesChanged votes:
-                // Each group is reported again in the view that has these votes.
-                _configuration = votes.Configuration;
-                if (!_forgotten.UpdateMembers(_configuration.MemberNodes)) break;
-                foreach (var vote in _votes.Values) vote.Suspend();
+                OnVotesChanged(votes);
                 break;
             case GroupNamesWanted wanted:
                 OnNamesWanted(input.From, wanted, effects);
@@ -124,6 +122,21 @@ public sealed class GroupQuorum : IComponent
             _votes.Add(record.Group, new GroupVote(_self, record, lastTried));
             _lastNumber = Math.Max(_lastNumber, record.Number);
         }
+    }
+
+    private void OnClusterQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        _isClusterQuorate = decided.Quorate;
+        foreach (var (group, (hasOwnQuorum, _)) in _quorate.ToArray()) Decide(group, hasOwnQuorum, effects);
+    }
+
+    private void OnVotesChanged(VotesChanged changed)
+    {
+        // Each group is reported again in the view that has these votes.
+        _configuration = changed.Configuration;
+        var haveMembersChanged = _forgotten.UpdateMembers(_configuration.MemberNodes);
+        if (!haveMembersChanged) return;
+        foreach (var vote in _votes.Values) vote.Suspend();
     }
 
     private void OnViewInstalled(View view, Effects effects)
@@ -271,7 +284,8 @@ public sealed class GroupQuorum : IComponent
     {
         if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRemembered) return vote;
         var first = new PrimaryRecord(++_lastNumber, group, Last: default, Tried: [], Disks: []);
-        _votes.Add(group, vote = new GroupVote(_self, first));
+        vote = new GroupVote(_self, first);
+        _votes.Add(group, vote);
         return vote;
     }
 }

@@ -31,6 +31,7 @@ public sealed partial record PrimaryKnown(
 {
     public override Channel Channel => Channel.Reliable;
 
+    // A disk number is an incarnation, which has at most 40 bits.
     internal override bool IsPlausible => Last.IsPlausible && Disk < 1UL << 40
         && Tried.All(each => each is { Number: > 0, IsPlausible: true });
 }

@@ -18,10 +18,17 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     // An incarnation has at most 40 bits and a node 6, which leaves these bits to count the primaries of one disk.
     private const int NumberBits = 18;
 
+    // By node: its latest report (round one), and the vote for which it last confirmed an attempt (round two).
     private readonly SortedDictionary<NodeId, PrimaryKnown> _known = [];
     private readonly SortedDictionary<NodeId, GroupNodes> _tried = [];
+
+    // The nodes with members, and the position in the total order at which they last changed. It identifies the vote.
     private GroupNodes _now;
+
+    // This node's attempt in the current vote, or null until it has made one.
     private GroupPrimary? _attempt;
+
+    // The nodes of the view, if its protocol level guards first primaries against lost disks; else empty.
     private NodeSet _guarding;
 
     /// <summary>
@@ -96,8 +103,15 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     public void Witness(GroupPrimary first, Effects effects)
     {
         if (known is not { Last.Number: 0, Tried.Count: 0 }) return;
-        if (first.Nodes.Contains(self)) MarkForgotten(effects);
-        else if (!_now.Nodes.Contains(self)) effects.Write(known = known with { Last = first });
+        if (first.Nodes.Contains(self))
+        {
+            MarkForgotten(effects);
+        }
+        else if (!_now.Nodes.Contains(self))
+        {
+            known = known with { Last = first };
+            effects.Write(known);
+        }
     }
 
     /// <summary>
@@ -109,7 +123,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <summary>Records that another node knows the group from before this node's disk or list of nodes.</summary>
     public void MarkForgotten(Effects effects)
     {
-        if (known is { IsForgotten: false, Last.Number: 0 }) effects.Write(known = known with { IsForgotten = true });
+        if (known is not { IsForgotten: false, Last.Number: 0 }) return;
+        known = known with { IsForgotten = true };
+        effects.Write(known);
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
@@ -151,6 +167,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
 
     private bool HasTried(NodeId node) => _tried.GetValueOrDefault(node) == _now;
 
+    /// <summary>Ends round one. Once all nodes have reported, and include a majority of the last primary and of each unresolved attempt, it persists and announces a new attempt.</summary>
     private void Try(Effects effects)
     {
         Invariant.That(_attempt is null && _now.Nodes.Contains(self), _now.Nodes, self);
@@ -233,10 +250,12 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         var nodes = NodeSet.Empty;
         var isVoterMissing = !reports[0].Nodes.Nodes.Contains(primary.Nodes);
         foreach (var each in reports)
-            if (primary.Number == 0
-                    ? !(each.MayHaveForgotten && isVoterMissing)
-                    : each.Last.Number >= primary.Number || each.Tried.Any(tried => tried.Number >= primary.Number))
-                nodes += each.From;
+        {
+            var counts = primary.Number == 0
+                ? !(each.MayHaveForgotten && isVoterMissing)
+                : each.Last.Number >= primary.Number || each.Tried.Any(tried => tried.Number >= primary.Number);
+            if (counts) nodes += each.From;
+        }
         return nodes;
     }
 }

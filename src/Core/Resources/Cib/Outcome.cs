@@ -10,19 +10,28 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         var placed = new List<PlacedResource>(state.Primitives.Length);
         foreach (var resource in state.Resources)
         {
-            if (resource.Kind == ResourceKind.Bundle) placed.AddRange(Replicas(resource));
-            else if (!IsUnlisted(resource))
-                foreach (var primitive in resource.Primitives)
-                    if (!primitive.Definition.IsImplied
-                        && !(primitive.Parent is { Kind: ResourceKind.Group } group && IsUnlisted(group)))
-                        placed.Add(After(primitive));
+            if (resource.Kind == ResourceKind.Bundle)
+            {
+                placed.AddRange(Replicas(resource));
+                continue;
+            }
+
+            if (IsUnlisted(resource)) continue;
+            foreach (var primitive in resource.Primitives)
+            {
+                if (primitive.Definition.IsImplied) continue;
+                if (primitive.Parent is { Kind: ResourceKind.Group } group && IsUnlisted(group)) continue;
+                placed.Add(After(primitive));
+            }
         }
 
+        // A resource is stopped exactly if it has no node.
         Invariant.That(placed.TrueForAll(each => each.Role == Role.Stopped == (each.Nodes.Count == 0)));
         return placed;
     }
 
-    /// <param name="listed">The same steps as <paramref name="ordered"/>.</param>
+    /// <summary>Returns the state before and after the plan, and the steps, of each primitive that has steps.</summary>
+    /// <param name="listed">The public form of each action of <paramref name="ordered"/>, at the same index.</param>
     public IEnumerable<InstanceChange> Changes(ClusterAction[] ordered, PlannedAction[] listed)
     {
         var steps = ordered.ToLookup(each => each.Instance, each => listed[each.Place]);
@@ -34,6 +43,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         }
     }
 
+    /// <summary>Whether to omit an unmanaged group or clone that is active only on offline nodes, as Pacemaker does.</summary>
     private bool IsUnlisted(Instance resource) => state.Has(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
         && Array.Exists(resource.Primitives, IsLeftBehind)
         && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);
@@ -45,6 +55,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     private IEnumerable<PlacedResource> Replicas(Instance bundle)
     {
         Invariant.That(bundle.Kind == ResourceKind.Bundle);
+        // A bundle's first child holds the replicas. Its second child, if any, is the resource inside the containers.
         var inner = bundle.Children.Length > 1 ? bundle.Children[1].Primitives.ToList() : [];
         foreach (var (number, replica) in bundle.Children[0].Children.Index())
         {

@@ -9,7 +9,7 @@ public sealed record Schedule(
     IReadOnlyList<PlannedAction> Actions,
     IReadOnlyList<PlacementScore> Scores)
 {
-    /// <summary>The plan by instance. It is worked out only when it is read.</summary>
+    /// <summary>The plan, grouped by instance. The sequence is computed lazily.</summary>
     internal IEnumerable<InstanceChange> Changes { get; init; } = [];
 }
 

@@ -47,7 +47,7 @@ public static class Scheduler
 
     private static int? PromotionScoreOf(Instance instance, Node node)
     {
-        // An agent in a container may store its attributes on the node that hosts it.
+        // A reserved node is a bundle's container. Its agent may store attributes on the node that hosts the container.
         if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
             node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
         var value = node.Attributes["master-" + instance.ActionId(node)];
@@ -77,10 +77,12 @@ public static class Scheduler
         var monitors = new MonitorSteps(state, graph, table);
         foreach (var steps in table.All) monitors.Add(steps);
         var notifications = new NotificationSteps(graph, transition.Fencing, table);
+        // The clones of a bundle are its children. Any other resource may itself be a clone.
         foreach (var resource in state.Resources)
             foreach (var clone in resource.Kind == ResourceKind.Bundle ? resource.Children : resource.Alone)
                 notifications.Add(clone);
-        if (ExecutionOrder.Of(graph) is [_, _, ..] plan) new ImpliedOrders(state, plan).Add(transition.Orders);
+        var plan = ExecutionOrder.Of(graph);
+        if (plan.Length >= 2) new ImpliedOrders(state, plan).Add(transition.Orders);
         return transition;
     }
 
@@ -89,8 +91,9 @@ public static class Scheduler
     {
         foreach (var node in state.Nodes)
         {
-            if (!node.IsShuttingDown || !node.IsOnline || node.IsRemote
-                || (node.IsUnclean && !state.Options.Maintenance)) continue;
+            var isLeaving = node.IsShuttingDown && node.IsOnline && !node.IsRemote;
+            if (!isLeaving) continue;
+            if (node.IsUnclean && !state.Options.Maintenance) continue;
             var shutdown = graph.Add("do_shutdown", instance: null, node, isRequired: true, "the node leaves");
             foreach (var steps in table.All)
                 foreach (var stop in steps.Stops)

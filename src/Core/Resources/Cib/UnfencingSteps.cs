@@ -16,7 +16,8 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
         var waiting = graph.Actions.FindAll(Waits);
         foreach (var node in state.Nodes)
         {
-            if (!node.IsAvailable && node is not { IsOnline: true, IsUnclean: false, IsShuttingDown: false }) continue;
+            var isUsable = node.IsAvailable || node is { IsOnline: true, IsUnclean: false, IsShuttingDown: false };
+            if (!isUsable) continue;
             var actions = waiting.FindAll(action => action.Node == node);
             if ((hasChanged && !node.IsRemote) || Array.Exists(devices, device => IsOutdated(device, node)))
                 Unfence(node, "the device has changed", actions);
@@ -29,13 +30,19 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
         && (instance.Meta["provides"]?.Contains("unfencing", StringComparison.Ordinal) == true
             || instance.Meta["requires"] == "unfencing");
 
-    private static bool Waits(ClusterAction action) => action is { Task: "start" or "monitor", Instance: { } instance }
-        && !(instance.IsBlocked && action.IsFixed) && instance.Meta["requires"] switch
+    /// <summary>Whether an action is a start or a monitor that may run only after its node is unfenced.</summary>
+    private static bool Waits(ClusterAction action)
+    {
+        if (action is not { Task: "start" or "monitor", Instance: { } instance }) return false;
+        // A fixed action is never executed.
+        if (instance.IsBlocked && action.IsFixed) return false;
+        return instance.Meta["requires"] switch
         {
             "unfencing" => true,
             "nothing" or "quorum" or "fencing" => instance.IsFenceDevice,
             _ => instance.RemoteNode is null,
         };
+    }
 
     private void Unfence(Node node, string reason, List<ClusterAction> actions)
     {

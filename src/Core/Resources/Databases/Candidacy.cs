@@ -18,7 +18,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// <summary>How long a candidate waits for answers that its proof does not need.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a forced candidate waits for copies that run, and could spare it the loss.</summary>
+    /// <summary>How long a forced candidate waits for the answers of running copies, which could prevent a loss of writes.</summary>
     private static readonly TimeSpan ForcedTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -32,6 +32,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// </summary>
     private const int UnknownTimelines = 32;
 
+    /// <summary>The published state, with this copy's report replaced by the latest observation.</summary>
     private readonly DatabaseState _state =
         published.With(new CopyReport(input.Self, published.Record.Election, input.Local));
 
@@ -41,6 +42,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
 
     private NodeSet Reachable => (input.Nodes & input.Members) + input.Self;
 
+    /// <summary>Declines the promotion, but waits first if the attempt is younger than <see cref="ShortestAttempt"/>.</summary>
     public static CopyStep GiveUp(CopyInput input) =>
         input.Age < ShortestAttempt ? new CopyStep.Wait() : new CopyStep.Decline();
 
@@ -53,11 +55,12 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         // An attempt holds up other actions on its instance, so it must end.
         var isOverdue = input.IsStandstill || input.Age >= input.PromotionTimeout - PromotionMargin;
         if (isHopeless || isOverdue || Record.Procedure is { HoldsElections: true }) return GiveUp(input);
+        // Open the election.
         if (!isOwn)
             return new CopyStep.Commit(
                 Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
 
-        // This copy counts at once, since it is frozen itself before it wins.
+        // This copy counts as having answered, because it is frozen (its WAL can no longer grow) before it wins.
         var answered = Reachable.Where(_state.HasAnswered) + input.Self;
         if (Record.Forced == input.Self && input.Age >= ForcedTimeout && !Local.IsStreaming)
             answered -= answered.Where(IsAhead);
@@ -66,15 +69,19 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         if (input.Age >= AnswerTimeout && Record.Forced != input.Self && IsAnotherBetter(answered, usable))
             return GiveUp(input);
         var mayGetProof = input.Age < ForcedTimeout && IsProof(answered | Reachable.Where(_state.Runs));
-        if ((!IsProof(usable) && (!isForced || mayGetProof))
-            || (input.Age < AnswerTimeout && !(Reachable - usable).Where(MayBeAhead).IsEmpty))
-            return Freeze() ?? new CopyStep.Wait();
+        var lacksProof = !IsProof(usable) && (!isForced || mayGetProof);
+        if (lacksProof || AwaitsOptionalAnswer(input.Age, usable)) return Freeze() ?? new CopyStep.Wait();
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
         if (Local.Data == CopyData.Whole) return CatchUp(usable, isForced);
+        // This copy has no usable data. It may create the database only if no copy that answered has any.
         return _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None)
             ? StandbyRules.Freeze(Local) ?? new CopyStep.Create()
             : GiveUp(input);
     }
+
+    /// <summary>Whether to wait a little for a copy that the proof does not need, but that may have more WAL.</summary>
+    private bool AwaitsOptionalAnswer(TimeSpan age, NodeSet usable) =>
+        age < AnswerTimeout && !(Reachable - usable).Where(MayBeAhead).IsEmpty;
 
     /// <summary>
     /// Returns the next step after this copy has won the election. While its commit was in progress, it may have begun
@@ -96,6 +103,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     private int UsedTimeline => _state.Reports.Where(each => each.Copy.System == Local.System)
         .Select(each => Math.Max(each.Copy.NewestTimeline, each.Copy.Position.Timeline)).Append(Record.Timeline).Max();
 
+    /// <summary>Whether this copy, which was stopped cleanly as the primary, continues its timeline.</summary>
     private bool Resumes =>
         StandbyRules.MayResume(Record, input) && Record.Forced != input.Self && UsedTimeline == Local.Position.Timeline;
 
@@ -114,19 +122,23 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// Whether another copy should be promoted instead. The manager chose before the copies had answered, and the
     /// answers may show that this copy cannot get the WAL that it needs, or that another has nothing left to replay.
     /// </summary>
-    private bool IsAnotherBetter(NodeSet answered, NodeSet usable) => (IsProof(answered) && !IsProof(usable))
-        || (Local is { IsReplaying: true, Upstream: null } && _state.ReportsOf(answered)
-            .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false } && Succession.CanServe(each.Copy)));
+    private bool IsAnotherBetter(NodeSet answered, NodeSet usable)
+    {
+        if (IsProof(answered) && !IsProof(usable)) return true;
+        return Local is { IsReplaying: true, Upstream: null } && _state.ReportsOf(answered)
+            .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false } && Succession.CanServe(each.Copy));
+    }
 
-    /// <summary>
-    /// Whether an answer may save writes that no rule protects, or a rewind. A copy that is down has no keeper
-    /// that would answer.
-    /// </summary>
-    private bool MayBeAhead(NodeId node) => Record.Forced == input.Self
-        || (_state.ReportOf(node) is { Copy.Server: not ServerState.Down, Name: var name }
-            && (Record.Rule.Awaited.Contains(name) || Record.Near.Contains(name)
-                || (Record.Rule.IsAlone && Record.Primary == name)));
+    /// <summary>Whether a node's copy may have more WAL than this one. Its answer could then save writes that no synchronous rule protects, or avoid a rewind. A copy that is down has no keeper that would answer.</summary>
+    private bool MayBeAhead(NodeId node)
+    {
+        if (Record.Forced == input.Self) return true;
+        if (_state.ReportOf(node) is not { Copy.Server: not ServerState.Down, Name: var name }) return false;
+        if (Record.Rule.Awaited.Contains(name) || Record.Near.Contains(name)) return true;
+        return Record.Rule.IsAlone && Record.Primary == name;
+    }
 
+    /// <summary>Fetches missing WAL from the furthest copy that answered, and commits the win once none is ahead.</summary>
     private CopyStep CatchUp(NodeSet answered, bool isForced)
     {
         var isAdopted = Record.Primary is null || Record.IsForeign(Local);
@@ -137,9 +149,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
                 .Where(each => isAdopted || each.Copy.Position.Timeline <= Record.Timeline)
                 .OrderByDescending(each => each.Copy.Position.Rank),
         ];
-        if (others is not [var best, ..] || !Local.Position.IsBehind(best.Copy.Position)
-            || (isForced && Local.Obstacle != FollowObstacle.None))
-            return Freeze() ?? new CopyStep.Commit(Win(others, isForced));
+        var isBehind = others is [var best, ..] && Local.Position.IsBehind(best.Copy.Position);
+        var skipsCatchUp = isForced && Local.Obstacle != FollowObstacle.None;
+        if (!isBehind || skipsCatchUp) return Freeze() ?? new CopyStep.Commit(Win(others, isForced));
         // A copy that is ahead of all sources seems reachable only until this copy's position is final.
         var source = Array.Find(others, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
         // Until it is frozen, a copy may only seem to be behind.
@@ -150,8 +162,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     }
 
     /// <summary>
-    /// Returns the record that makes this copy the primary. It lists the holders at once, so that a failover is
-    /// possible even if this node is lost before any standby follows it.
+    /// Returns the record that makes this copy the primary. It lists the holders (the copies that together have every acknowledged write) at once, so that a failover is possible even if this node is lost before any standby follows it.
     /// </summary>
     private DatabaseRecord Win(CopyReport[] others, bool isForced)
     {
@@ -159,14 +170,17 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         var awaited = others.Where(each => !input.NeverSync.Contains(each.Node)).Select(each => each.Name);
         var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
         var level = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
+        // One copy at the same position has every write. Without one, no holder is known after a forced or asynchronous failover. Otherwise the previous primary, or else the previous holders, have every write.
         IReadOnlyList<CopyName> complete = level.Length > 0 ? level[..1]
             : isForced || Record.Near.Count > 0 ? []
             : Record.Primary is { } previous && previous.Node != input.Self ? new[] { previous }
             : Record.Holders;
-        return (Record.Procedure?.Stage == DatabaseStage.Switching ? Record.In(DatabaseStage.Following) : Record) with
+        var record = Record.Procedure?.Stage == DatabaseStage.Switching ? Record.In(DatabaseStage.Following) : Record;
+        var timelineStep = isForced && Record.Primary is null ? UnknownTimelines : 1;
+        return record with
         {
             System = Local.System, Primary = input.Name, IsElecting = false, Forced = null, Rule = rule,
-            Timeline = UsedTimeline + (Resumes ? 0 : isForced && Record.Primary is null ? UnknownTimelines : 1),
+            Timeline = UsedTimeline + (Resumes ? 0 : timelineStep),
             ResumedAt = Resumes ? Local.Position.Lsn : 0,
             Holders = PrimaryRules.Widen(complete, rule, _state.Exists), Near = isAsync ? level : [],
             NewSystem = Local.Origin == CopyOrigin.Created && Local.System != Record.System

@@ -13,6 +13,11 @@ namespace Ocf.Resources;
 /// </remarks>
 internal static class CopyRules
 {
+    /// <summary>How long a detached standby may make no progress before its first kill.</summary>
+    private const long FirstStallLimitSeconds = 3;
+
+    private const int MaxStallLimitDoublings = 6;
+
     /// <summary>
     /// Returns the report that the keeper publishes before its next step, or null if nothing may be published. A server
     /// that is about to start is not reported as down, or an election would not wait for it.
@@ -20,7 +25,7 @@ internal static class CopyRules
     public static CopyReport? Report(CopyInput input)
     {
         if (input is not { State: { Record: var record } state, Local: var local } || IsRolledBack(input)) return null;
-        // Keep the last position: the missing part may come back in an older state, which only that would reveal.
+        // While part of the data is missing, keep reporting the last position. The part may come back in an older state, and only a comparison with that position would reveal the rollback.
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
@@ -35,6 +40,7 @@ internal static class CopyRules
         var local = input.Local;
         var isPrimary = input.Local.Server == ServerState.Primary;
         if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(Resignation.Incomplete);
+        // An attempt of zero means that the manager wants this copy to be a standby.
         if (isPrimary && input.Attempt == 0) return new CopyStep.Stop();
         if (!isPrimary && MustBeKilled(input)) return new CopyStep.Kill();
         if (local is { IsIncomplete: true, Upstream: not null }) return new CopyStep.Detach();
@@ -52,10 +58,14 @@ internal static class CopyRules
     /// Whether the server must be killed because its data is incomplete, or it is stuck while detached. Killing needs
     /// no cooperation from the server, and leaves the copy frozen.
     /// </summary>
-    private static bool MustBeKilled(CopyInput input) => input.Local is { Server: not ServerState.Down } local
-        && local.Job == CopyJob.None
-        && (local.IsIncomplete
-            || (input.Details is { IsAttached: false } details && (details.IsMisled || IsStalled(details))));
+    private static bool MustBeKilled(CopyInput input)
+    {
+        var local = input.Local;
+        if (local.Server == ServerState.Down || local.Job != CopyJob.None) return false;
+        if (local.IsIncomplete) return true;
+        var details = input.Details;
+        return !details.IsAttached && (details.IsMisled || IsStalled(details));
+    }
 
     /// <summary>
     /// Whether a detached standby has made no progress for 3 s and must be restarted, because an election may be
@@ -63,7 +73,7 @@ internal static class CopyRules
     /// forever.
     /// </summary>
     private static bool IsStalled(CopyDetails details) =>
-        details.Stall > TimeSpan.FromSeconds(3L << Math.Min(details.Kills, 6));
+        details.Stall > TimeSpan.FromSeconds(FirstStallLimitSeconds << Math.Min(details.Kills, MaxStallLimitDoublings));
 
     /// <summary>
     /// Whether the copy was rolled back by a snapshot or an in-place restore, both of which keep its id. It then has

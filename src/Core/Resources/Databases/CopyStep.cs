@@ -18,7 +18,7 @@ internal sealed record CopyInput(
     DatabaseSettings Settings, NodeId Self, NodeSet Nodes, NodeSet Members, DatabaseState? State, LocalCopy Local,
     CopyDetails Details, ulong Attempt, TimeSpan Age)
 {
-    /// <summary>The nodes for whose copies no commit is to wait.</summary>
+    /// <summary>The nodes whose copies must never be synchronous standbys.</summary>
     public NodeSet NeverSync { get; init; }
 
     /// <summary>This attempt has made no progress for too long. See <see cref="ElectionProgress"/>.</summary>
@@ -38,7 +38,11 @@ internal enum Resignation
 {
     /// <summary>The database record no longer names this copy as the primary.</summary>
     Replaced,
+
+    /// <summary>A part of the data, such as a tablespace, is out of reach.</summary>
     Incomplete,
+
+    /// <summary>The disk has accepted no WAL for too long.</summary>
     CannotFlush,
 }
 
@@ -64,7 +68,7 @@ internal abstract record CopyStep
     public sealed record Renew : CopyStep;
 
     /// <summary>Chooses the upstream, and forgets obstacles and checks. The server is not attached yet.</summary>
-    /// <param name="Node">It may run a standby too.</param>
+    /// <param name="Node">The upstream, which may itself be a standby.</param>
     public sealed record Follow(NodeId Node) : CopyStep;
 
     /// <summary>Asks the upstream's server about its WAL, in the background.</summary>
@@ -74,7 +78,7 @@ internal abstract record CopyStep
     public sealed record Attach : CopyStep;
 
     /// <summary>Notes that the copy cannot follow the upstream.</summary>
-    /// <param name="Fork">From where on it has WAL that the upstream lacks; null if it has none.</param>
+    /// <param name="Fork">The LSN from which the copy has WAL that the upstream lacks, or null if it has not diverged.</param>
     public sealed record Reject(ulong? Fork) : CopyStep
     {
         public FollowObstacle Obstacle => Fork is null ? FollowObstacle.WalMissing : FollowObstacle.Diverged;
@@ -115,6 +119,7 @@ internal abstract record CopyStep
     /// <summary>Replaces the record, if its entry still has the revision of the input.</summary>
     public sealed record Commit(DatabaseRecord Record) : CopyStep;
 
+    /// <summary>Makes the primary's server load a synchronous replication rule.</summary>
     public sealed record Apply(SyncRule Rule) : CopyStep;
 
     /// <summary>

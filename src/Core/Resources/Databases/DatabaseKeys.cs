@@ -28,9 +28,10 @@ internal static class DatabaseKeys
     /// <summary>
     /// Decodes an entry. Returns null if it is absent or unreadable, because an administrator can write anything there.
     /// </summary>
-    public static T? Parse<T>(string? text) where T : class, IWirePart<T> =>
-        text is not null && Base64.IsValid(text) && new Payload(Convert.FromBase64String(text)) is var bytes
-        && bytes.Holds<T>(_ => true)
-            ? bytes.Unpack<T>()
-            : null;
+    public static T? Parse<T>(string? text) where T : class, IWirePart<T>
+    {
+        if (text is null || !Base64.IsValid(text)) return null;
+        var payload = new Payload(Convert.FromBase64String(text));
+        return payload.Holds<T>(_ => true) ? payload.Unpack<T>() : null;
+    }
 }

@@ -26,7 +26,7 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 
     public static SyncRule Never { get; } = new(IsAlone: false, Awaited: []);
 
-    /// <summary>Awaits the first of those copies.</summary>
+    /// <summary>Returns a rule that awaits the first <see cref="MaxAwaited"/> of the ranked copies.</summary>
     public static SyncRule Awaiting(IEnumerable<CopyName> ranked) =>
         new(IsAlone: false, [.. ranked.Distinct().Take(MaxAwaited).OrderBy(each => each.Node.Index)]);
 }
@@ -47,9 +47,10 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// <param name="Near">The asynchronous standbys that were within <c>max_lag</c> when the primary last checked.</param>
 /// <param name="Attempt">The promotion that has opened the last election.</param>
 /// <param name="Term">Counts the elections.</param>
-/// <param name="Forced">The node that an operator lets win the next election without a proof.</param>
-/// <param name="ResumedAt">Where a primary has last continued its timeline after a clean stop.</param>
-/// <param name="Former">What the last upgrade has replaced, until that is undone or the next is ready.</param>
+/// <param name="Forced">The node that an operator lets win the next election, even if writes may be lost.</param>
+/// <param name="ResumedAt">The LSN at which a primary last continued its timeline after a clean stop.</param>
+/// <param name="Former">The record from before the last upgrade. It is kept until that upgrade is undone or the next is ready.</param>
+/// <param name="Left">The timelines that restores have abandoned.</param>
 /// <param name="NewSystem">
 /// The system identifier of a database that the cluster has created, upgraded to or returned to, until its primary has
 /// checked that the archive has no other database.
@@ -75,7 +76,7 @@ internal sealed partial record DatabaseRecord(
     /// </summary>
     public ulong Election => Attempt ^ Term;
 
-    /// <summary>Whether no copy may write to the archive, because that may be another database's.</summary>
+    /// <summary>Whether no copy may write to the archive, because the archive may belong to another database.</summary>
     public bool HoldsArchiving => NewSystem != 0 && NewSystem == System;
 
     public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };

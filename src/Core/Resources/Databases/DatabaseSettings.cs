@@ -31,6 +31,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public const string NeverSyncKey = "never_sync", StanzaKey = "pgbackrest";
     public const string RestoreKey = "restore_command", BackupKey = "restore_backup_command";
 
+    // 16 MB.
     private const ulong DefaultMaxLagBytes = 16 << 20;
 
     /// <summary>The nodes for whose copies no commit waits.</summary>
@@ -88,10 +89,10 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     {
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();
         int? shift = text[digits..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
-        return ulong.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number)
-            && number <= ulong.MaxValue >> shift
-                ? number << shift
-                : null;
+        var isNumber = ulong.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number);
+        if (!isNumber || shift is null) return null;
+        var overflows = number > ulong.MaxValue >> shift;
+        return overflows ? null : number << shift;
     }
 
     public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Any(each => NodeName.Same(each, node));

@@ -19,14 +19,19 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
             ? report
             : null;
 
-    /// <param name="value">Null if the entry is gone.</param>
+    /// <summary>Returns the state after a change of one entry: the record or a copy's report.</summary>
+    /// <param name="value">Null if the entry was deleted.</param>
     public DatabaseState With(string key, string? value, ulong revision)
     {
+        // The entry's name is the last segment of its key.
         var name = key[(key.LastIndexOf(StateLimits.Below) + 1)..];
         if (name != DatabaseKeys.RecordName)
-            return DatabaseKeys.Parse<CopyReport>(value) is { } report && DatabaseKeys.ReportName(report.Node) == name
-                ? With(report)
-                : this with { Reports = [.. Reports.Where(each => DatabaseKeys.ReportName(each.Node) != name)] };
+        {
+            var report = DatabaseKeys.Parse<CopyReport>(value);
+            if (report is not null && DatabaseKeys.ReportName(report.Node) == name) return With(report);
+            // A deleted or invalid entry removes the report.
+            return this with { Reports = [.. Reports.Where(each => DatabaseKeys.ReportName(each.Node) != name)] };
+        }
 
         // Discard a record of another generation. A backup or a recovered minority may lack later elections, so its
         // record would vouch for an outdated copy.

@@ -17,13 +17,17 @@ internal sealed class ElectionProgress
     private const int CommitsPerStep = 3;
 
     private Milestone _last;
+
+    // The age of the attempt when the last milestone was reached.
     private TimeSpan _reachedAt;
+
+    // How long the last opening commit took.
     private TimeSpan _commitTime;
 
-    // This node's attempts whose opening commit has not been seen, with the time that each has waited for it.
+    // This node's latest attempt and the one before it, while their opening commits have not been seen, with the time that each has waited for its commit. An attempt of zero means none.
     private (ulong Attempt, TimeSpan Waited) _opening, _abandoned;
 
-    /// <summary>Returns the input with its <see cref="CopyInput.IsStandstill"/>.</summary>
+    /// <summary>Records the progress that the input shows, and returns it with <see cref="CopyInput.IsStandstill"/> set.</summary>
     public CopyInput AddTo(CopyInput input)
     {
         var now = MilestoneOf(input);
@@ -66,7 +70,8 @@ internal sealed class ElectionProgress
 
         if (landed != _opening.Attempt) return;
         _commitTime = _opening.Waited;
-        _opening = _abandoned = default;
+        _abandoned = default;
+        _opening = default;
     }
 
     /// <summary>A candidate makes progress when its commit lands, a copy answers, or WAL arrives.</summary>

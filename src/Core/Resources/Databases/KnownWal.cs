@@ -10,9 +10,10 @@ namespace Ocf.Resources;
 /// The known end of the history. Its timeline is zero if no copy has data, and its LSN is zero if the end is unknown.
 /// </param>
 /// <param name="Holder">A node whose copy reports that position now.</param>
-/// <param name="IsLeft">An earlier restore has left this history, so no later timeline continues it.</param>
+/// <param name="IsLeft">An earlier restore has abandoned this history, so no later timeline continues it.</param>
 internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = null, bool IsLeft = false)
 {
+    /// <summary>Returns the history that a restore replays: the one from before the last restore if that is being undone, an abandoned timeline if it was current at the target time, and otherwise the present one.</summary>
     public static KnownWal Of(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes)
     {
         var record = state.Record;
@@ -45,7 +46,7 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
             ? NodeSet.Empty
             : (nodes - present).Where(node => state.ReportOf(node) is { } report && state.Exists(report.Name));
 
-    /// <summary>Whether a replay of that database has stopped short of this history.</summary>
+    /// <summary>Whether a restore of the given system ran out of WAL before the known end of this history.</summary>
     public bool IsMissedBy(ulong system, RestoreResult? result) =>
         system == System && result?.EndOfWal is { } end && end.IsBehind(End);
 }

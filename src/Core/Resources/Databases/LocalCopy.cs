@@ -87,7 +87,7 @@ internal readonly partial record struct WalPosition(int Timeline, ulong Lsn)
 }
 
 /// <summary>A standby that streams from the primary, and how far it has flushed.</summary>
-/// <param name="Replayed">How far it shows its WAL to readers; zero if unknown.</param>
+/// <param name="Replayed">The LSN up to which the standby's readers see the WAL; zero if unknown.</param>
 [Wire]
 internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, ulong Replayed = 0);
 
@@ -105,7 +105,7 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="Obstacle">Why the copy could not follow its last upstream. It is kept after a detach.</param>
 /// <param name="Fault">What has gone wrong last, for an operator.</param>
 /// <param name="Rule">On a primary: the synchronous replication rule that was applied last.</param>
-/// <param name="Barrier">The primary's position at some time after that rule was in force; absent until then.</param>
+/// <param name="Barrier">A position that the primary reached after <c>Rule</c> took effect, so every write acknowledged under an earlier rule lies before it. Null until it is known.</param>
 /// <param name="IsReplaying">A promotion would have to wait for WAL that the standby has, and has not replayed.</param>
 /// <param name="IsUnreachable">Its server listens on none of its node's addresses.</param>
 /// <param name="IsIncomplete">
@@ -119,7 +119,7 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="StartedIn">The <see cref="DatabaseProcedure.Round"/> in which its server was started.</param>
 /// <param name="CanResume">
 /// True if the copy should restart directly as the primary: it was stopped cleanly as one, and a start as a standby
-/// would empty its unlogged tables or keep a limit high.
+/// would empty its unlogged tables or prevent a lowered server limit from taking effect.
 /// </param>
 /// <param name="Level">The newest protocol level of its keeper; zero before that field existed.</param>
 /// <param name="Origin">Where its data came from, until it has run under the cluster.</param>
@@ -145,7 +145,7 @@ internal sealed partial record LocalCopy(
     [Since(FeatureLevel.VerifiedRestores)] CopyOrigin Origin = CopyOrigin.None,
     [Since(FeatureLevel.FullDatabaseDisks)] DiskRoom Room = DiskRoom.Enough)
 {
-    /// <summary>In bytes.</summary>
+    /// <summary>The maximum length of the fault text, in bytes.</summary>
     public const int MaxFault = 1024;
 
     public static LocalCopy Empty { get; } = new(Streams: []);
@@ -168,6 +168,7 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
 
     public CopyName Name => new(Node, Copy.Id);
 
+    /// <summary>Whether this report must be published. Until <see cref="ProgressPause"/> has passed, mere progress does not count as a difference.</summary>
     public bool DiffersFrom(CopyReport? published, TimeSpan sinceThen) =>
         sinceThen >= ProgressPause ? this != published : WithoutProgress() != published?.WithoutProgress();
 

@@ -24,20 +24,21 @@ internal static class PrimaryRules
         // Keep the rule while the disk hangs. Streams may break for the same reason, and dropped standbys could not
         // replace this primary.
         if (input.Details.Stall > SlowFlush)
-            return input.Details.Stall > FlushTimeout
-                && Succession.Missing(state, input.Nodes, input.Members.Where(state.Runs) - input.Self).IsEmpty
-                    ? new CopyStep.Resign(Resignation.CannotFlush)
-                    : new CopyStep.Wait();
+        {
+            var canBeReplaced = input.Details.Stall > FlushTimeout
+                && Succession.Missing(state, input.Nodes, input.Members.Where(state.Runs) - input.Self).IsEmpty;
+            return canBeReplaced ? new CopyStep.Resign(Resignation.CannotFlush) : new CopyStep.Wait();
+        }
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
 
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
-        // A commit that only an unreachable standby has would force its promotion, so that one is the last resort.
+        // An unreachable standby becomes synchronous only as a last resort: a commit that no other standby has would force its promotion.
         var hasReachable = streams.Any(
             each => (input.Members - input.NeverSync).Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(
             input, [.. streams.Select(each => each.Copy).Where(IsWanted)], [.. record.Rule.Awaited.Where(IsWanted)]);
-        // What was acknowledged under an earlier rule lies before the barrier.
+        // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
         var floor = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
@@ -50,7 +51,8 @@ internal static class PrimaryRules
             Forced = null,
             NewSystem = record.HoldsArchiving && input.Details.OwnsArchive ? 0 : record.NewSystem,
         };
-        return next != record ? new CopyStep.Commit(next) : new CopyStep.Wait(!hasCaughtUp && input.Age < Grace);
+        if (next != record) return new CopyStep.Commit(next);
+        return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < Grace);
 
         bool IsWanted(CopyName copy) =>
             IsUsable(copy) && !input.NeverSync.Contains(copy.Node) && (!hasReachable || IsReachable(copy));
@@ -77,6 +79,7 @@ internal static class PrimaryRules
     private static SyncRule ChooseRule(CopyInput input, CopyName[] streaming, CopyName[] awaited)
     {
         if (input.Settings.Mode == ReplicationMode.Async) return SyncRule.Alone;
+        // Standbys that are already synchronous rank first.
         var ranked = streaming.OrderBy(each => !awaited.Contains(each));
         var rule = SyncRule.Awaiting(
             ranked.Concat(input.Age < Grace ? awaited : []).Where(each => input.Members.Contains(each.Node)));

@@ -62,9 +62,10 @@ internal static class ProcedureRules
     private static bool IsTurnOf(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
         var standbys = Standbys(state, procedure, input.Nodes, input.Members);
-        return standbys.Where(node => IsDue(state, procedure, node)) is { IsEmpty: false } due
-            && due.Lowest == input.Self && standbys.Where(state.Streams) == standbys
-            && input.Local.Position.Lsn >= state.Serving?.Copy.Barrier;
+        var due = standbys.Where(node => IsDue(state, procedure, node));
+        if (due.IsEmpty || due.Lowest != input.Self) return false;
+        var areAllStreaming = standbys.Where(state.Streams) == standbys;
+        return areAllStreaming && input.Local.Position.Lsn >= state.Serving?.Copy.Barrier;
     }
 
     /// <summary>
@@ -84,6 +85,7 @@ internal static class ProcedureRules
     {
         if (!procedure.Unchecked.Contains(input.Self)) return null;
         if (input.Details.Work is not { } work || work.Round != procedure.Round) return new CopyStep.Examine(procedure);
+        // The failure is null while the check runs, and empty if it has passed.
         if (work.Failure is not { } failure) return null;
         return new CopyStep.Commit(failure != ""
             ? record with { Procedure = procedure with { Stage = DatabaseStage.Failed, Failure = failure } }
@@ -97,7 +99,8 @@ internal static class ProcedureRules
     {
         record = record with { Procedure = procedure };
         if (!procedure.Unchecked.IsEmpty) return record;
-        return procedure.IsCheckOnly ? record.In(DatabaseStage.Done) : procedure.Goal.Task switch
+        if (procedure.IsCheckOnly) return record.In(DatabaseStage.Done);
+        return procedure.Goal.Task switch
         {
             DatabaseTask.Restart => record.In(DatabaseStage.Standbys),
             DatabaseTask.Restore => record.In(DatabaseStage.Stopping),

@@ -20,14 +20,19 @@ internal static class ReplacementRules
         var local = input.Local;
         var record = state.Record;
         var made = input.Details.Replacement;
+        // The procedure, if this node is the one that must create its new data now.
         var own = record.Procedure is { Stage: DatabaseStage.Working, Failure: "" } working
             && working.Node == input.Self && working.Concerns(local)
                 ? working
                 : null;
         if (local.Job is CopyJob.Restore or CopyJob.Upgrade)
-            return own is not null && own.Round == input.Details.Work?.Round
-                ? new CopyStep.Wait()
-                : new CopyStep.Detach();
+        {
+            // Detaching cancels a job that the procedure no longer needs.
+            var isJobCurrent = own is not null && own.Round == input.Details.Work?.Round;
+            return isJobCurrent ? new CopyStep.Wait() : new CopyStep.Detach();
+        }
+
+        // A replacement has an id once its data is complete.
         if (made is { Id: not 0 } && record.Primary == new CopyName(input.Self, made.Id)) return new CopyStep.Adopt();
         // The new data's commit was for an earlier revision of the record, so it can no longer succeed.
         if (made is not null && made.Procedure != own?.Id) return new CopyStep.PutBack();
@@ -60,8 +65,8 @@ internal static class ReplacementRules
         CopyStep BeginRestore()
         {
             var current = state.With(new CopyReport(input.Self, record.Election, input.Local));
-            var end = KnownWal.OfCopies(
-                current, KnownWal.OfCopies(state, atLeast: default, input.Nodes).End, input.Nodes).End;
+            var publishedEnd = KnownWal.OfCopies(state, atLeast: default, input.Nodes).End;
+            var end = KnownWal.OfCopies(current, publishedEnd, input.Nodes).End;
             if (procedure.Goal.Time != DatabaseGoal.Latest) return Hold(procedure with { FormerEnd = end });
             var present = (procedure.Nodes & input.Members).Where(state.Runs) + input.Self;
             if (!KnownWal.MayBeAheadOf(current, input.Nodes, present).IsEmpty)
@@ -106,6 +111,7 @@ internal static class ReplacementRules
 
     private static CopyStep.Commit Fail(DatabaseRecord record, DatabaseProcedure procedure, string why)
     {
+        // A failed upgrade stays in its stage, because it cannot roll back by itself.
         var stage = procedure.Goal.Task == DatabaseTask.Upgrade ? DatabaseStage.Working : DatabaseStage.Failed;
         return new CopyStep.Commit(record with { Procedure = procedure with { Stage = stage, Failure = why } });
     }
@@ -118,6 +124,7 @@ internal static class ReplacementRules
     {
         var record = state.Record;
         var next = Naming(record, made.System, made.Timeline, new(input.Self, made.Id), holders: []);
+        // Only an upgrade has From. It saves the old record for an undo, whereas a restore records the abandoned timeline.
         if (procedure.From is { } place && record.Primary is { } primary)
             return next with
             {

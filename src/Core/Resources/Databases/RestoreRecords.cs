@@ -31,7 +31,7 @@ internal sealed partial record RestoreTarget(
     public static RestoreTarget SetAside { get; } = new(RestoreTargetKind.SetAside);
 }
 
-/// <summary>Whether the command that has ordered a restore may have missed its end.</summary>
+/// <summary>Whether the command that requested a restore may have missed its outcome. This decides whether a repeated command follows that restore or starts another.</summary>
 internal enum CommandWatch
 {
     /// <summary>A command has reported the outcome, so the same command now orders another restore.</summary>
@@ -67,6 +67,7 @@ internal sealed partial record FinishedRestore(
     DatabaseProcedure Procedure, [Fixed64] ulong FormerSystem, [Max(FinishedRestore.MaxAside)] string Aside,
     RestoreResult? Result)
 {
+    /// <summary>The maximum length of the folder's path, in bytes.</summary>
     public const int MaxAside = 4200;
 }
 

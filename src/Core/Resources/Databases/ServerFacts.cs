@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>What a session shows of a server's settings, slots and archiver (paper 4.4.4).</summary>
+/// <summary>A server's settings, slots and archiver status, as read through a SQL session (paper 4.4.4).</summary>
 /// <param name="Pending">The first few settings that wait for a restart.</param>
 /// <param name="Differing">The first few settings in which a standby differs from the primary.</param>
 /// <param name="Slots">The first few logical slots that the server would have as the primary, by name.</param>
@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// It runs with a higher limit than its settings ask for. A standby can lower that only after its primary.
 /// </param>
 /// <param name="HasFailoverSlots">Some of its slots are to be synchronized to the standbys.</param>
-/// <param name="Unarchived">The files that wait for an archiver that fails or hangs; zero if that works.</param>
+/// <param name="Unarchived">The number of files that wait for a failing or hanging archiver; zero if it works.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record ServerFacts(
     [Max(ServerFacts.MaxSettings, ServerFacts.MaxName)] IReadOnlyList<string> Pending,

@@ -13,12 +13,15 @@ internal static class StandbyRules
         var local = input.Local;
         var record = state.Record;
         if (record.IsForeign(local) && record.Forced != input.Self)
-            return local.Server != ServerState.Down ? new CopyStep.Stop()
-                : IsSuperseded(record, local) && state.Serving is { } serving ? Repair(input, record, serving.Node)
-                : new CopyStep.Wait();
+        {
+            if (local.Server != ServerState.Down) return new CopyStep.Stop();
+            if (IsSuperseded(record, local) && state.Serving is { } serving) return Repair(input, record, serving.Node);
+            return new CopyStep.Wait();
+        }
         // Stay down, because the manager may promote this copy again. In another copy's election it must start, to send
         // its WAL.
         if (!record.IsElecting && MayResume(record, input)) return new CopyStep.Wait();
+        // Freeze if there is no elected primary that this copy could follow.
         if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
             || record.IsForeign(local))
             return Freeze(local) ?? new CopyStep.Wait();
@@ -33,8 +36,7 @@ internal static class StandbyRules
     }
 
     /// <summary>
-    /// Whether the copy may go on with its own timeline, which no other copy has continued. A snapshot that is restored
-    /// would write the same positions again, so no primary resumes twice at one position.
+    /// Whether a cleanly stopped primary may continue its own timeline, which no other copy has continued. No primary resumes twice at one position, because a restored snapshot would write the same positions again.
     /// </summary>
     public static bool MayResume(DatabaseRecord record, CopyInput input) =>
         input.Local is { CanResume: true, Server: ServerState.Down, Position: var end } && end.Lsn > record.ResumedAt
@@ -51,12 +53,13 @@ internal static class StandbyRules
     /// The next step towards a frozen copy whose server has replayed all its WAL, and so could be promoted; null if
     /// that is reached.
     /// </summary>
-    public static CopyStep? Freeze(LocalCopy local) =>
-        local.Upstream is not null || local.Job != CopyJob.None ? new CopyStep.Detach()
-        : local.Data != CopyData.Whole ? null
-        : local.Server == ServerState.Down ? new CopyStep.Start()
-        : local is { IsFinal: true, IsReplaying: false } ? null
-        : new CopyStep.Wait(IsUrgent: true);
+    public static CopyStep? Freeze(LocalCopy local)
+    {
+        if (local.Upstream is not null || local.Job != CopyJob.None) return new CopyStep.Detach();
+        if (local.Data != CopyData.Whole) return null;
+        if (local.Server == ServerState.Down) return new CopyStep.Start();
+        return local is { IsFinal: true, IsReplaying: false } ? null : new CopyStep.Wait(IsUrgent: true);
+    }
 
     /// <summary>
     /// Whether a foreign copy may be set aside, because the operator's restore or upgrade has replaced its database.
@@ -71,13 +74,14 @@ internal static class StandbyRules
     /// primary has committed a record without it, because the primary may just have died and left it with the only copy
     /// of a write. A rewind waits for the replay, because it undoes only WAL that was replayed.
     /// </summary>
-    private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary) =>
-        record.Holders.Contains(input.Name) || !input.Members.Contains(primary) ? new CopyStep.Wait()
-        : input.Local is not { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }
-            || record.IsForeign(input.Local)
-            ? new CopyStep.Copy(primary, MayUseBackup(input, record))
-        : input.Local.IsReplaying ? new CopyStep.Wait()
-        : new CopyStep.Rewind(primary);
+    private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary)
+    {
+        if (record.Holders.Contains(input.Name) || !input.Members.Contains(primary)) return new CopyStep.Wait();
+        var canRewind = input.Local is { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }
+            && !record.IsForeign(input.Local);
+        if (!canRewind) return new CopyStep.Copy(primary, MayUseBackup(input, record));
+        return input.Local.IsReplaying ? new CopyStep.Wait() : new CopyStep.Rewind(primary);
+    }
 
     /// <summary>
     /// Whether the copy may be rebuilt from a backup. Not during an upgrade, when all backups are of the previous

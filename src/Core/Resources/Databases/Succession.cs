@@ -12,21 +12,21 @@ internal static class Succession
     /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
     public const int PrimaryScore = 1000;
 
+    // The promotion scores of standbys, from the best candidate to the worst. ScoreOf shows when each applies.
     private const int ForcedScore = 500, ChosenScore = 200, CompleteScore = 100, HolderScore = 50, StandbyScore = 10;
     private const int SlotlessScore = 5, FetchingScore = 3, ReplayingScore = 2, LastResortScore = 1;
 
     /// <summary>
-    /// The nodes whose copies are waited for; empty if those present have every acknowledged write between them. The
-    /// last primary suffices, or all holders, or one near standby. Without a record any node may have the newest data.
+    /// Returns the nodes whose copies an election must wait for, or none if the present copies together have every acknowledged write. The last primary suffices, or all holders, or one asynchronous standby within the allowed lag. Without a record any node may have the newest data.
     /// </summary>
     public static NodeSet Missing(DatabaseState state, NodeSet nodes, NodeSet present)
     {
         var record = state.Record;
         if (record.Primary is not { } primary)
             return nodes - present.Where(node => state.ReportOf(node) is not { Copy.IsIncomplete: true });
-        if (IsPresent(primary) || (record.Holders.Count > 0 && record.Holders.All(IsPresent))
-            || record.Near.Any(IsPresent))
-            return NodeSet.Empty;
+        if (IsPresent(primary)) return NodeSet.Empty;
+        var areHoldersPresent = record.Holders.Count > 0 && record.Holders.All(IsPresent);
+        if (areHoldersPresent || record.Near.Any(IsPresent)) return NodeSet.Empty;
         return record.Holders.Concat(record.Near).Where(each => !IsPresent(each))
             .Aggregate(NodeSet.Of(primary.Node), (missing, each) => missing + each.Node);
 
@@ -77,17 +77,17 @@ internal static class Succession
 
         var isBehind = CopiesOn(state, present).Any(each => own.Position.IsBehind(each.Position));
         var name = new CopyName(node, own.Id);
-        return isBehind && own.Obstacle != FollowObstacle.None ? Score.MinusInfinity
-            : !CanServe(own) ? LastResortScore
-            : !record.IsElecting && IsChosen(record, node, own, isBehind) ? ChosenScore
-            : isSound && record.Primary == name && !record.IsElecting ? CompleteScore
-            : own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false } ? ReplayingScore
-            // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
-            : record.IsElecting && isBehind ? FetchingScore
-            : (record.Primary is null ? !isBehind : record.Primary == name) ? CompleteScore
-            : CopiesOn(state, present).Any(HasMoreSlots) ? SlotlessScore
-            : record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore
-            : StandbyScore;
+        if (isBehind && own.Obstacle != FollowObstacle.None) return Score.MinusInfinity;
+        if (!CanServe(own)) return LastResortScore;
+        if (!record.IsElecting && IsChosen(record, node, own, isBehind)) return ChosenScore;
+        if (isSound && record.Primary == name && !record.IsElecting) return CompleteScore;
+        if (own is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false }) return ReplayingScore;
+        // An election that is still open was declined, perhaps because a firewall kept the candidate from the WAL.
+        if (record.IsElecting && isBehind) return FetchingScore;
+        var hasEveryWrite = record.Primary is null ? !isBehind : record.Primary == name;
+        if (hasEveryWrite) return CompleteScore;
+        if (CopiesOn(state, present).Any(HasMoreSlots)) return SlotlessScore;
+        return record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore : StandbyScore;
 
         bool HasMoreSlots(LocalCopy other) =>
             other.Server != ServerState.Primary && other.Slots.Count > own.Slots.Count;
@@ -100,10 +100,12 @@ internal static class Succession
     /// <summary>
     /// Whether a node is the designated successor in a restart, or the primary of a database that is being adopted.
     /// </summary>
-    private static bool IsChosen(DatabaseRecord record, NodeId node, LocalCopy own, bool isBehind) =>
-        record.Procedure is { Stage: DatabaseStage.Switching } procedure
-            ? procedure.Node == node
-            : record.Primary is null && (own.CanResume || own.Origin == CopyOrigin.AdoptedPrimary) && !isBehind;
+    private static bool IsChosen(DatabaseRecord record, NodeId node, LocalCopy own, bool isBehind)
+    {
+        if (record.Procedure is { Stage: DatabaseStage.Switching } procedure) return procedure.Node == node;
+        var wasPrimary = own.CanResume || own.Origin == CopyOrigin.AdoptedPrimary;
+        return record.Primary is null && wasPrimary && !isBehind;
+    }
 
     private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         Missing(state, nodes, WithinReach(state, present, node)).IsEmpty && !IsAmbiguous(state, present)

@@ -9,9 +9,12 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class UpstreamRules
 {
-    private static readonly TimeSpan CheckPause = TimeSpan.FromSeconds(1), FirstSilence = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan CheckPause = TimeSpan.FromSeconds(1);
 
-    /// <summary>A receiver may need this long to get past the dead addresses of its upstream.</summary>
+    /// <summary>How long an attached standby may neither stream nor replay before it is detached.</summary>
+    private static readonly TimeSpan FirstSilence = TimeSpan.FromSeconds(3);
+
+    /// <summary>The limit after a failed attachment. A receiver may need this long to get past the dead addresses of its upstream.</summary>
     private static readonly TimeSpan LaterSilence = TimeSpan.FromSeconds(30);
 
     /// <summary>The next step towards a stream from that node; null if there is none to take now.</summary>
@@ -26,7 +29,7 @@ internal static class UpstreamRules
             return details.Silence > (details.HasFailedToStream ? LaterSilence : FirstSilence)
                 ? new CopyStep.Detach()
                 : null;
-        // The process that replays also starts the stream. If it stands still, it is restarted while detached.
+        // Wait for a final position. Also wait while the replay process is stalled, because that process starts the stream, and is restarted only while the standby is detached.
         if (!local.IsFinal || details.Stall > TimeSpan.Zero || details.History is not { } own) return null;
 
         // Commits wait for the first standby, and one that ends where the new timeline begins needs no check.
@@ -35,9 +38,9 @@ internal static class UpstreamRules
             return new CopyStep.Attach();
 
         var step = details.Checked is { } theirs ? Judge(own, theirs, isPrimary: primary is not null) : null;
-        // Each job fetches only some WAL, so a copy that is far behind does not fill its disk.
-        if (step is CopyStep.Reject { Fork: null } && primary is not null && input.Settings.HasArchive
-            && !details.HasFetchFailed)
+        // If the primary has removed WAL that this copy needs, get it from the archive. Each job fetches only some WAL, so a copy that is far behind does not fill its disk.
+        var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
+        if (step is CopyStep.Reject { Fork: null } && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
         return step ?? (details.SinceCheck < CheckPause ? null : new CopyStep.Check());
     }
@@ -46,8 +49,11 @@ internal static class UpstreamRules
     /// Compares the two histories, and returns whether to attach or reject. Returns null if the upstream is a standby
     /// that only seems to be behind, because after a restart it shows only what it has replayed.
     /// </summary>
-    private static CopyStep? Judge(TimelineHistory own, UpstreamWal theirs, bool isPrimary) =>
-        own.ForkFrom(theirs.History) is not { } fork
-            ? theirs.HasSegment ? new CopyStep.Attach() : new CopyStep.Reject(Fork: null)
-            : isPrimary || theirs.History.ForkFrom(own) is not null ? new CopyStep.Reject(fork) : null;
+    private static CopyStep? Judge(TimelineHistory own, UpstreamWal theirs, bool isPrimary)
+    {
+        if (own.ForkFrom(theirs.History) is not { } fork)
+            return theirs.HasSegment ? new CopyStep.Attach() : new CopyStep.Reject(Fork: null);
+        var hasDiverged = isPrimary || theirs.History.ForkFrom(own) is not null;
+        return hasDiverged ? new CopyStep.Reject(fork) : null;
+    }
 }

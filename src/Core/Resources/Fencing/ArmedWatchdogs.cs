@@ -26,10 +26,15 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     private static readonly FindingKind NoProof = new(
         "watchdog-cannot-fence", "cannot fence {peer} by {device}: {why}", Remedy);
 
+    // What is known of each node's watchdog, and the last notice from each member, by node index.
     private readonly SortedDictionary<int, WatchdogFact> _facts = [];
     private readonly SortedDictionary<int, WatchdogNotice> _notices = [];
     private ContactsChanged? _contacts;
+
+    // The nodes whose facts have changed since they were last written to disk.
     private NodeSet _unstored;
+
+    // This node's incarnation, and the current protocol level.
     private ulong _incarnation;
     private int _level;
 
@@ -63,7 +68,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 
     public void OnReconfigured(Effects effects)
     {
-        if (CompareFile(off.View?.LastSeen ?? [], effects)) Notify(effects);
+        var hasChanged = CompareFile(off.View?.LastSeen ?? [], effects);
+        if (hasChanged) Notify(effects);
     }
 
     public void OnView(View view, Effects effects)
@@ -78,7 +84,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public void OnContacts(ContactsChanged contacts, Effects effects)
     {
         _contacts = contacts;
-        if (!CompareRemoteNodes()) return;
+        var hasComparedAny = CompareRemoteNodes();
+        if (!hasComparedAny) return;
         Store(effects);
         Notify(effects);
     }
@@ -109,10 +116,10 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         foreach (var fact in notice.Facts)
         {
             var known = Of(fact.Node);
-            // An incarnation may fail to open the device and succeed later, but never stops it without a further proof.
-            if (fact.Incarnation > known.Incarnation
-                || (fact.Incarnation == known.Incarnation && known.Armed == default))
-                known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
+            // An incarnation may fail to open the device and succeed later, so its report replaces "not armed". It never stops an armed watchdog without a further proof.
+            var supersedes = fact.Incarnation > known.Incarnation
+                || (fact.Incarnation == known.Incarnation && known.Armed == default);
+            if (supersedes) known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
             Set(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
             if (fact.Configured == known.Configured) MarkCompared(fact.Node, fact.Compared);
         }
@@ -137,9 +144,10 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         var last = view.LastLifeOf(node);
         var isFileKnown = !Cluster.RemoteNodes.Contains(node)
             || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= last);
-        // The node may have had the file of a member that differs.
+        // If the members' files differ, the node may have had any of them, so even its last incarnation is in doubt.
         var doubted = isFileKnown && DoMembersAgree(view, fact) ? Math.Min(last, fact.Doubted) : last;
         var over = off.Facts.FirstOrDefault(each => each.Node == node).Life;
+        // No report is needed if every incarnation that is in doubt, or that has reported, is known to have ended.
         if (over >= doubted && over >= fact.Incarnation) return null;
         if (fact.Incarnation < doubted) return $"the node has not reported that its watchdog is armed; {Remedy}";
         if (fact.Armed == default) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
@@ -155,6 +163,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public WatchdogTimes TimesOf(NodeId node, FencingDevice device) =>
         new(new TimeSpan(Math.Max(WatchdogTerms.Of(device).Timeout.Ticks, Of(node).Armed.Timeout.Ticks)));
 
+    /// <summary>Whether every other member has reported, in this view, the same configured watchdog for the fact's node.</summary>
     private bool DoMembersAgree(View view, WatchdogFact fact)
     {
         foreach (var member in view.Nodes - view.Remotes - off.Self)
@@ -164,6 +173,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         return true;
     }
 
+    /// <summary>Records each node's watchdog as the cluster file has it. If it has changed, the node's incarnations so far are in doubt.</summary>
     /// <returns>True if the watchdog of some node has changed.</returns>
     private bool CompareFile(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
@@ -189,8 +199,10 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     private void NoteRemoteIncarnations(IReadOnlyList<ulong> lastSeen)
     {
         foreach (var node in WatchedRemoteNodes)
-            if (lastSeen.ElementAtOrDefault(node.Index) is var last && last > Of(node).Seen)
-                Set(WithDoubtBefore(last, Of(node)) with { Seen = last });
+        {
+            var last = lastSeen.ElementAtOrDefault(node.Index);
+            if (last > Of(node).Seen) Set(WithDoubtBefore(last, Of(node)) with { Seen = last });
+        }
     }
 
     /// <summary>
@@ -215,6 +227,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         Set(WithDoubtBefore(incarnation, known with { Doubted = doubted }) with { Compared = incarnation });
     }
 
+    /// <summary>Doubts the last seen incarnation if the given one has replaced it before its file was compared.</summary>
     private static WatchdogFact WithDoubtBefore(ulong incarnation, WatchdogFact fact) =>
         fact.Compared < fact.Seen && fact.Seen < incarnation
             ? fact with { Doubted = Math.Max(fact.Doubted, fact.Seen) }

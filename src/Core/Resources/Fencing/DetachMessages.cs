@@ -15,8 +15,8 @@ public readonly partial record struct DetachFact(NodeId Node, ulong Incarnation,
         Incarnation != other.Incarnation ? Incarnation < other.Incarnation : !IsDetached && other.IsDetached;
 }
 
-/// <summary>The newest fact about a node.</summary>
-/// <param name="Instances">Empty if the fact came from a third node.</param>
+/// <summary>Stores the newest <see cref="DetachFact"/> about a node.</summary>
+/// <param name="Instances">The resources that the node left running. Empty if the fact came from a third node.</param>
 [Wire(5, 40), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachRecord(
     DetachFact Fact, [Max(InstanceState.MaxCount)] IReadOnlyList<InstanceState> Instances) : Record

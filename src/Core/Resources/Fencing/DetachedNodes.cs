@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class DetachedNodes
 {
+    // By node index: the state of each resource, or null if the node's resources are unknown.
     private readonly SortedDictionary<string, ResourceState>?[] _states;
 
     /// <param name="records">The detach records of the nodes that have not started since.</param>
@@ -18,7 +19,8 @@ internal sealed class DetachedNodes
         foreach (var (fact, instances) in records.Where(each => each.Instances.Count > 0))
         {
             Described += fact.Node;
-            var states = _states[fact.Node.Index] = new(StringComparer.Ordinal);
+            var states = new SortedDictionary<string, ResourceState>(StringComparer.Ordinal);
+            _states[fact.Node.Index] = states;
             foreach (var (resource, state) in instances) states[resource] = state;
         }
     }

@@ -15,10 +15,17 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class Detachments(OffKnowledge off)
 {
+    // The newest detach record of each node, by node index.
     private readonly SortedDictionary<int, DetachRecord> _records = [];
     private DetachedNodes _away = DetachedNodes.None;
+
+    // The resources that this node leaves running; null unless it is detaching.
     private IReadOnlyList<InstanceState>? _announced;
+
+    // The members that have stored this node's announcement, and the view in which they did.
     private (ViewId View, NodeSet By) _stored;
+
+    // The nodes whose announcement this incarnation has received itself.
     private NodeSet _witnessed;
     private bool _hasHeldLease;
 
@@ -36,9 +43,11 @@ internal sealed class Detachments(OffKnowledge off)
             foreach (var record in _records.Values)
             {
                 var (node, incarnation, isDetached) = record.Fact;
-                if (!isDetached || view.Contains(node) || !Cluster.AllNodes.Contains(node)
-                    || off.Facts.Any(each => each.Node == node && each.Life >= incarnation)) continue;
+                if (!isDetached || view.Contains(node) || !Cluster.AllNodes.Contains(node)) continue;
+                var hasEnded = off.Facts.Any(each => each.Node == node && each.Life >= incarnation);
+                if (hasEnded) continue;
                 nodes += node;
+                // The record's resource states hold only if the node has not started again since.
                 if (incarnation >= view.LastLifeOf(node)) current.Add(record);
             }
 
@@ -80,12 +89,7 @@ internal sealed class Detachments(OffKnowledge off)
                 Reattach(effects);
                 break;
             case DetachAnnounced announced when off.View is { } view && IsFromMember(input.From, announced.View):
-                Store(
-                    new DetachFact(input.From, view.IncarnationOf(input.From), IsDetached: true),
-                    announced.Instances,
-                    effects);
-                _witnessed += input.From;
-                effects.Send(input.From, new DetachStored(view.Id));
+                OnAnnounced(input.From, announced, view, effects);
                 break;
             case DetachStored stored when off.View is { } view && IsFromMember(input.From, stored.View):
                 OnStored(input.From, view, effects);
@@ -124,17 +128,26 @@ internal sealed class Detachments(OffKnowledge off)
         if (_announced is not null && off.View is { } view) effects.Send(to, new DetachAnnounced(view.Id, _announced));
     }
 
+    private void OnAnnounced(NodeId from, DetachAnnounced announced, View view, Effects effects)
+    {
+        Store(new DetachFact(from, view.IncarnationOf(from), IsDetached: true), announced.Instances, effects);
+        _witnessed += from;
+        effects.Send(from, new DetachStored(view.Id));
+    }
+
     private void OnStored(NodeId from, View view, Effects effects)
     {
-        _stored = (view.Id, (_stored.View == view.Id ? _stored.By : NodeSet.Empty) + from);
+        var storedBefore = _stored.View == view.Id ? _stored.By : NodeSet.Empty;
+        _stored = (view.Id, storedBefore + from);
         var members = view.Nodes - view.Remotes;
         if (!_stored.By.Contains(members + off.Self)) return;
-        // A half may have quorum, and is no majority. Quorum could pass from it to nodes that have missed the notice.
+        // Quorum is not enough: half of the nodes may have it, and it could later pass to nodes that missed the announcement.
         var isMajority = off.IsQuorate && (ViewQuorum.Of(view, Cluster)?.MeetsAllLaterQuorums
             ?? (members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members)));
         effects.Raise(new DetachRecorded(view.Id, isMajority));
     }
 
+    /// <summary>Revokes an earlier incarnation's detachment once this one has quorum and, if it has a watchdog, has held a lease.</summary>
     private void Reattach(Effects effects)
     {
         if (!_records.TryGetValue(off.Self.Index, out var own) || !own.Fact.IsDetached) return;
@@ -151,6 +164,7 @@ internal sealed class Detachments(OffKnowledge off)
         if (_records.TryGetValue(fact.Node.Index, out var known) && (known == record || fact.IsOlderThan(known.Fact)))
             return;
         _witnessed -= fact.Node;
-        effects.Write(_records[fact.Node.Index] = record);
+        _records[fact.Node.Index] = record;
+        effects.Write(record);
     }
 }

@@ -16,23 +16,23 @@ internal static class DlmRecovery
             : KernelDlm.ObjectionTo(cluster);
         if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
-        var response = new DlmRecoveryTold(
-            Refusal: "", off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes));
-        // A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon. A fenced one
-        // must have left the view: else dlm_controld begins a recovery with it, and never completes the next.
-        if (request.Incarnation > 0 && off.Facts.Any(fact =>
-                (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation
-                && !(view.Contains(fact.Node) && off.IsOver(fact.Node))))
-            return response with { MayRecover = true };
+        var isAllKnown = off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes);
+        var response = new DlmRecoveryTold(Refusal: "", isAllKnown);
+        // Recovery needs a record that the incarnation is off. A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon. A fenced node must also have left the view, or dlm_controld would begin a recovery with it, and never complete the next.
+        var mayRecover = request.Incarnation > 0 && off.Facts.Any(fact =>
+            (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation
+            && !(view.Contains(fact.Node) && off.IsOver(fact.Node)));
+        if (mayRecover) return response with { MayRecover = true };
 
         // The resource manager fences a lost node, with its delays and limits. It has no reason to fence a member, so
         // that is requested here.
         var members = (view.Nodes - off.Self).Where(node => (ulong)node.Index == request.Number);
         if (members.IsEmpty) return response;
         var target = members.Lowest;
-        var incarnation = view.IncarnationOf(members.Lowest);
-        if (request.Fence == incarnation && off.IsQuorate && !cluster.Properties.MaintenanceMode
-            && view.Level >= FeatureLevel.FenceCommands)
+        var incarnation = view.IncarnationOf(target);
+        var mayFence =
+            off.IsQuorate && !cluster.Properties.MaintenanceMode && view.Level >= FeatureLevel.FenceCommands;
+        if (request.Fence == incarnation && mayFence)
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, target, incarnation, "dlm_controld"));
         return response with { Member = incarnation };
     }

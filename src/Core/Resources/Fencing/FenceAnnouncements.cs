@@ -23,6 +23,7 @@ internal static class FenceAnnouncements
         else effects.Send(view.Remotes.Contains(self) ? view.Coordinator : self, new FenceReport(entry));
     }
 
+    /// <summary>Returns the history event for an entry. <see cref="FenceHistory"/> parses its text.</summary>
     public static LastingEvent Of(FenceEntry entry, ClusterConfiguration configuration)
     {
         Invariant.That(entry.Attempt >= 0);

@@ -21,6 +21,7 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// <summary>Identifies the current try, so that replies and timers of an earlier try are recognised.</summary>
     public ulong Id { get; set; } = id;
 
+    /// <summary>The number of the current try, counted from one; zero before the first.</summary>
     public int Number { get; set; }
 
     public NodeId Executor { get; set; }
@@ -59,7 +60,8 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
         {
             var bits = (ulong)now.Ticks + (ulong)self.Index * 0x9e3779b97f4a7c15;
             bits = (bits ^ bits >> 30) * 0xbf58476d1ce4e5b9;
-            return (ushort)((bits ^ bits >> 27) * 0x94d049bb133111eb >> 48);
+            bits = (bits ^ bits >> 27) * 0x94d049bb133111eb;
+            return (ushort)(bits >> 48);
         }
     }
 
@@ -92,13 +94,29 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
         Invariant.That(view.Contains(coordinator));
         var able = view.Nodes - view.Remotes - Target;
         if (able.IsEmpty) return null;
-        var turn = levels == 0 ? 0 : (Turn / levels + (able.Overlaps(doubters) ? 0 : Turn % levels)) % able.Count;
+        var turn = 0;
+        if (levels != 0)
+        {
+            // The executor changes with each round of the levels. Unless there are doubters, it also changes with each level.
+            var round = Turn / levels;
+            var offset = able.Overlaps(doubters) ? 0 : Turn % levels;
+            turn = (round + offset) % able.Count;
+        }
+
+        // Return the candidate at that position. Doubters come last, and the coordinator is first within its group.
         foreach (var members in (ReadOnlySpan<NodeSet>)[able - doubters, able & doubters])
         {
-            if (members.Contains(coordinator) && turn-- == 0) return coordinator;
+            if (members.Contains(coordinator))
+            {
+                if (turn == 0) return coordinator;
+                turn--;
+            }
+
             foreach (var node in members - coordinator)
-                if (turn-- == 0)
-                    return node;
+            {
+                if (turn == 0) return node;
+                turn--;
+            }
         }
 
         return null;

@@ -11,20 +11,31 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterConfiguration configuration)
 {
+    // An id has the incarnation in its high bits, and a counter in this many low bits.
     private const int IdBits = 24;
     private const ulong MaxIds = (1UL << IdBits) - 1;
+    private const int MaxBackoffDoublings = 6;
 
     private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan BackoffFirst = TimeSpan.FromMilliseconds(500);
 
+    // By target node: the attempt in progress, the last fence command, and when that command arrived.
     private FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
     private FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
     private Instant[] _orderedAt = new Instant[configuration.Nodes.Count];
+
+    // By target node: until when a node that was kept out of the view may join before it is fenced again.
     private Instant?[] _joinsUntil = new Instant?[configuration.Nodes.Count];
+
+    // By device: the members whose last check of the device failed.
     private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
     private ulong _nextId;
+
+    // The delay that the resource manager has requested before the first try.
     private TimeSpan _delay;
+
+    // The nodes that were last reported as barred from joining.
     private NodeSet _barred;
 
     // The nodes whose last fence command came from themselves. Only an agent issues such a command, and it may do so
@@ -37,7 +48,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// <inheritdoc cref="RemovedNodesLost"/>
     public NodeSet Removed { get => field & configuration.AllNodes; set; }
 
-    /// <summary>Why those nodes are to be fenced, as text.</summary>
+    /// <summary>Why the resource manager wants its targets fenced.</summary>
     public string Reason { get; private set; } = "";
 
     /// <summary>The state that was last reported to the other components.</summary>
@@ -145,8 +156,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// </summary>
     public void OnDue(Instant now, FenceDue due, Effects effects)
     {
-        if (OrderFor(due.Target) is not null && Current(due.Target, due.Id) is { Number: > 0 }
-            && now - _orderedAt[due.Target.Index] > configuration.Timing.Patience)
+        var isCommandRetry = OrderFor(due.Target) is not null && Current(due.Target, due.Id) is { Number: > 0 };
+        if (isCommandRetry && now - _orderedAt[due.Target.Index] > configuration.Timing.Patience)
         {
             _ordered[due.Target.Index] = null;
             Reconcile(now, effects);
@@ -162,10 +173,13 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     public void SkipBackoff(Instant now, Effects effects)
     {
         foreach (var attempt in All)
-            if (attempt is { IsExecuting: false, Number: > 0, Target: var target }
-                && (_joinsUntil[target.Index] ?? now) <= now)
-                effects.After(
-                    attempt.NextDelay(configuration.LevelsOf(target), off.Self), new FenceDue(target, attempt.Id));
+        {
+            if (attempt is not { IsExecuting: false, Number: > 0, Target: var target }) continue;
+            var mayStillJoin = _joinsUntil[target.Index] is { } deadline && deadline > now;
+            if (mayStillJoin) continue;
+            var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
+            effects.After(delay, new FenceDue(target, attempt.Id));
+        }
     }
 
     public void OnOverdue(Instant now, FenceOverdue due, Effects effects)
@@ -216,9 +230,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var detached = off.Detachments.Away;
         var inView = off.FencedMembers;
         var isNew = LastReported.Standings != standings || LastReported.Detached != detached;
-        if (!isNew
-            && (LastReported.Pending, LastReported.Unsteady, LastReported.Members) == (pending, rate.Unsteady, inView))
-            return;
+        var isRestUnchanged =
+            LastReported.Pending == pending && LastReported.Unsteady == rate.Unsteady && LastReported.Members == inView;
+        if (!isNew && isRestUnchanged) return;
         LastReported = new FencingChanged(standings.View, standings.Off, pending)
         {
             Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = rate.Unsteady, Detached = detached,
@@ -283,12 +297,15 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             return;
         }
 
-        if (OrderFor(attempt.Target) is null && !view.Contains(attempt.Target)
-            && Impaired.Defer(now, attempt.Target) is { Ticks: > 0 } wait)
+        if (OrderFor(attempt.Target) is null && !view.Contains(attempt.Target))
         {
-            attempt.Id = NextId();
-            effects.After(wait, new FenceDue(attempt.Target, attempt.Id));
-            return;
+            var wait = Impaired.Defer(now, attempt.Target);
+            if (wait is { Ticks: > 0 })
+            {
+                attempt.Id = NextId();
+                effects.After(wait, new FenceDue(attempt.Target, attempt.Id));
+                return;
+            }
         }
 
         // Each try is a separate request, aimed at the incarnations that are known when it is sent.
@@ -326,6 +343,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
     }
 
+    /// <summary>Reports the result of a try. A confirmation ends the attempt, and any other outcome schedules the next try.</summary>
+    /// <param name="at">The wall-clock time of the last device's reply; zero if there was none.</param>
     private void End(Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long at = 0)
     {
         Invariant.That(off.View is not null);
@@ -362,13 +381,14 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private ulong NextId()
     {
         Invariant.That(_incarnation > 0 && _nextId < MaxIds);
-        return (_incarnation << IdBits) + ++_nextId;
+        _nextId++;
+        return (_incarnation << IdBits) + _nextId;
     }
 
     private static TimeSpan Backoff(int attempts)
     {
         Invariant.That(attempts > 0);
-        var backoff = new TimeSpan(BackoffFirst.Ticks << Math.Min(attempts - 1, 6));
+        var backoff = new TimeSpan(BackoffFirst.Ticks << Math.Min(attempts - 1, MaxBackoffDoublings));
         return backoff < BackoffMax ? backoff : BackoffMax;
     }
 }

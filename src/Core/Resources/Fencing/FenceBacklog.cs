@@ -25,7 +25,8 @@ internal sealed class FenceBacklog
 
     public void Add(FenceEntry entry, Effects effects)
     {
-        var record = new FenceHistoryRecord(++_last, entry);
+        _last++;
+        var record = new FenceHistoryRecord(_last, entry);
         _records.Add(record);
         effects.Write(record);
         if (_records.Count > Kept) DropUpTo(_records[^(Kept + 1)].Sequence, effects);

@@ -46,6 +46,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
             return null;
         }
 
+        // Life is the incarnation that the command names. IsOff marks a manual confirmation.
         Invariant.That(request.Life == incarnation);
         if (request.IsOff)
         {
@@ -56,7 +57,9 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
                 $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: incarnation + 1);
         }
 
-        _waiting.Add(new Order(++_last, request, target, incarnation));
+        _last++;
+        _waiting.Add(new Order(_last, request, target, incarnation));
+        // Patience is the timeout that the client has given.
         effects.After(request.Patience, new OrderOverdue(_last));
         Forward(effects);
         return null;
@@ -108,6 +111,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
                     End(order, FenceOutcome.Confirmed, why: "", effects);
     }
 
+    /// <summary>Sends all pending commands to the coordinator, and repeats that once per token while any remain.</summary>
     private void Forward(Effects effects)
     {
         if ((_waiting.Count == 0 && _terminatedBy is null) || _isArmed) return;
@@ -131,7 +135,8 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
 
         // A manual confirmation needs no quorum: that an incarnation has ended is true in any partition, and it gives
         // no votes.
-        if (!off.IsQuorate && !(request.IsOff && configuration.MemberNodes.Contains(off.Self)))
+        var isConfirmationOnMember = request.IsOff && configuration.MemberNodes.Contains(off.Self);
+        if (!off.IsQuorate && !isConfirmationOnMember)
             return $"this node is in no partition with quorum; switch {request.Node} off, and run on a member: "
                 + $"ocf fence confirm {request.Node}";
         // A node runs at the oldest protocol level until its first quorum. While it is alone, no other node has to

@@ -27,6 +27,7 @@ internal sealed class FenceExecution(
     private const string WatchdogStopped = "the node has detached, so its watchdog is stopped; start Ocf there, or "
         + "switch it off and run 'ocf fence confirm'";
 
+    // The calls that wait for a device's reply or for a watchdog, by id.
     private readonly SortedDictionary<long, Call> _calls = [];
     private long _nextCall;
 
@@ -74,15 +75,18 @@ internal sealed class FenceExecution(
         {
             case PowerOutcome.Off when call.Running.Guards.Count > 0:
                 return OnGuardPassed(now, call.Running, off, effects);
+            // The precheck found this path already cut, so it needs no off request.
             case PowerOutcome.Off when call.IsPrecheck && !reply.IsBareExitCode:
                 call.Running.ToAsk.Remove(call.Device);
                 return OnOff(now, call.Running, off.View, effects);
             case not PowerOutcome.Unknown when call.IsPrecheck:
                 return OnStillOpen(now, call, off, effects);
+            // Verify this device now, without waiting for the others.
             case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Contains(call.Device)
                 && !reply.IsStateless:
                 call.Running.ToAsk.Remove(call.Device);
-                _calls.Add(++_nextCall, call);
+                _nextCall++;
+                _calls.Add(_nextCall, call);
                 effects.Ask(call.Running.CallOf(_nextCall, call.Device, PowerAction.Status));
                 return null;
             case PowerOutcome.Off:
@@ -119,6 +123,7 @@ internal sealed class FenceExecution(
     private FenceResult? OnPillWritten(Instant now, Call call, PowerReply reply, Effects effects)
     {
         var order = call.Running.Order;
+        // Reader is the incarnation that has registered on the disk, or zero. Life is the incarnation to fence.
         if (reply.Reader == 0 || reply.Reader < order.Life)
             return End(
                 now, call, FenceOutcome.Failed,
@@ -129,7 +134,8 @@ internal sealed class FenceExecution(
         // no quorum without this node (a-pill-reaches-a-peer-that-has-started-alone).
         if (PairRules.StartsAlone(configuration) && reply.Reader > Math.Max(order.Life, call.Pill))
         {
-            _calls.Add(++_nextCall, call with { Pill = reply.Reader });
+            _nextCall++;
+            _calls.Add(_nextCall, call with { Pill = reply.Reader });
             var pill = call.Running.CallOf(_nextCall, call.Device, PowerAction.Condemn) with { Life = reply.Reader };
             effects.Ask(pill, configuration.Timing.Heartbeat);
             return null;
@@ -148,7 +154,8 @@ internal sealed class FenceExecution(
     private FenceResult? OnGuardPassed(Instant now, Running running, OffKnowledge off, Effects effects)
     {
         Invariant.That(running.Open > 0 && running.Action == PowerAction.Off);
-        if (--running.Open > 0) return null;
+        running.Open--;
+        if (running.Open > 0) return null;
         if (!running.IsStillOrdered(off, now))
             return running.End(now, FenceOutcome.Failed, "the members changed while the heuristics ran");
         running.Guards.Clear();
@@ -160,15 +167,18 @@ internal sealed class FenceExecution(
     {
         if (!call.Running.IsStillOrdered(off, now))
             return End(now, call, FenceOutcome.Failed, "the members changed while the device was asked");
-        _calls.Add(++_nextCall, call with { IsPrecheck = false });
+        _nextCall++;
+        _calls.Add(_nextCall, call with { IsPrecheck = false });
         effects.Ask(call.Running.CallOf(_nextCall, call.Device, PowerAction.Off), configuration.Timing.Heartbeat);
         return null;
     }
 
+    /// <summary>Counts a device's "off". After the last one, it starts the status queries, or confirms the fencing if none remain.</summary>
     private FenceResult? OnOff(Instant now, Running running, View? view, Effects effects)
     {
         Invariant.That(running.Open > 0);
-        if (--running.Open > 0) return null;
+        running.Open--;
+        if (running.Open > 0) return null;
         if (running.Action == PowerAction.Status || running.ToAsk.Count == 0)
         {
             if (running.ToSwitchOn.Count > 0 && reboots.TryLeaveOff(now, running.Order))
@@ -231,8 +241,9 @@ internal sealed class FenceExecution(
         if (off.HaveAllNoticed)
         {
             if (off.Watchdogs.WhyNoProof(order.Target, call.Device) is { } why) return Reply(PowerOutcome.Failed, why);
-            if (left-- == 0 || absences.HasBeenReset(order.Target, times.Wait))
+            if (left == 0 || absences.HasBeenReset(order.Target, times.Wait))
                 return Reply(PowerOutcome.Off, reason: "");
+            left--;
         }
 
         effects.After(times.Period, due with { Steps = left });
@@ -242,6 +253,7 @@ internal sealed class FenceExecution(
             OnReply(now, new PowerReply(due.Call, outcome, reason), off, effects);
     }
 
+    /// <summary>Calls the heuristics if any have yet to pass, and otherwise the switches.</summary>
     private void AskAll(Running running, PowerAction action, Effects effects)
     {
         Invariant.That(running is { Open: 0, Level: not null } && action != PowerAction.On);
@@ -258,6 +270,7 @@ internal sealed class FenceExecution(
             _calls.Add(id, new Call(running, device, isToWait, IsPrecheck: isPrecheck));
             var steps = action == PowerAction.Off ? WholeWait : 0;
             var call = running.CallOf(id, device, isPrecheck ? PowerAction.Status : action);
+            // The action Condemn writes a poison pill.
             if (isToWait) call = call with { Action = PowerAction.Condemn, Life = running.Order.Life };
             if (device.IsWatchdog && !isToWait) effects.After(TimeSpan.Zero, new ResetDue(id, steps));
             else effects.Ask(call, staleAfter);
@@ -318,6 +331,7 @@ internal sealed class FenceExecution(
         /// <summary>The heuristics of the level; empty once all have succeeded.</summary>
         public List<FencingDevice> Guards { get; } = [];
 
+    /// <summary>The switches that still need the off request or its verification.</summary>
         public List<FencingDevice> ToAsk { get; } = [];
 
         public List<FencingDevice> ToSwitchOn { get; } = [];

@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// <summary>Lists the most recent fencing attempts for the status of a node (paper 4.4.3).</summary>
 public static class FenceHistory
 {
+    /// <summary>The most attempts that a status lists.</summary>
     public const int Shown = LastingEvent.Kept;
 
     /// <summary>
@@ -35,14 +36,19 @@ public static class FenceHistory
     /// </summary>
     internal static FenceLine[] Read(string line)
     {
-        // Names contain no spaces, and texts contain no quotes.
+        // FenceAnnouncements writes the line as eight NAME=value fields, followed by two with quoted texts. Names contain no spaces, and texts contain no quotes.
+        const int partCount = 5, fieldsBeforeFirstQuote = 9;
         var parts = line.Split('"');
         string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];
-        return parts.Length == 5 && values.Length == 9
-            && int.TryParse(values[5], CultureInfo.InvariantCulture, out var attempt)
-            && long.TryParse(values[0], CultureInfo.InvariantCulture, out var at)
-            ? [new FenceLine(values[1], values[7], values[3], values[4], attempt, values[2], parts[1], parts[3], at)]
-            : [];
+        if (parts.Length != partCount || values.Length != fieldsBeforeFirstQuote) return [];
+        if (!int.TryParse(values[5], CultureInfo.InvariantCulture, out var attempt)) return [];
+        if (!long.TryParse(values[0], CultureInfo.InvariantCulture, out var at)) return [];
+        return
+        [
+            new FenceLine(
+                Target: values[1], Coordinator: values[7], Executor: values[3], Device: values[4], Attempt: attempt,
+                Outcome: values[2], Text: parts[1], Why: parts[3], At: at),
+        ];
     }
 }
 

@@ -11,6 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 public sealed class FenceLedger(NodeSet configured)
 {
+    // The newest fact about each node, by node index. Its Life is the last incarnation that is known to have ended.
     private OffFact?[] _facts = new OffFact?[configured.IndexLimit];
     private OffFact[]? _known;
 

@@ -9,6 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class FenceRate(int nodes)
 {
+    /// <summary>A node is unsteady once it has been fenced this often within the window.</summary>
+
     public const int Most = 3;
 
     public static readonly TimeSpan Window = TimeSpan.FromHours(1);

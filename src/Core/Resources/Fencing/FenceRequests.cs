@@ -27,7 +27,7 @@ public sealed partial record FenceNode(
 }
 
 /// <summary>The answer to a <see cref="FenceNode"/> command.</summary>
-/// <param name="Outcome">Failed: nothing was done, and nothing will be.</param>
+/// <param name="Outcome">The result. "Failed" means that nothing was done, and nothing will be.</param>
 /// <param name="Life">
 /// Set only if the command named no incarnation: the node's newest, or zero if it never was a member.
 /// </param>

@@ -29,6 +29,7 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
             var (node, incarnation, reason) = facts[i];
             if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunOn(node, cluster)) continue;
             if (incarnation >= view.LastLifeOf(node)) unaware += node;
+            // A later position in the view means that the member joined later.
             if (youngest.IsEmpty || view.PlaceOf(node) > view.PlaceOf(youngest.Lowest)) youngest = NodeSet.Of(node);
         }
 

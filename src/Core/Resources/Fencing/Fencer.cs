@@ -68,7 +68,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     private readonly RebootLimit _reboots;
     private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
+    // The configuration with the device settings of a change that is still waiting; null if there is none.
     private ClusterConfiguration? _corrected;
+
     private NodeSet _reachable;
     private ulong _incarnation;
 
@@ -184,10 +186,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _attempts.OnExecuted(input.Now, input.From, executed, effects);
                 break;
             case OffNotice notice:
-                if (IsAboutThisIncarnation(notice)) effects.Raise(new DeclaredOff());
-                NoteRates(input.Now, notice, effects);
-                if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
-                if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
+                OnOffNotice(input.Now, input.From, notice, effects);
                 break;
             case DetachAnnounced or DetachStored or ResourcesLeftRunning or LeaseChanged:
                 _off.Detachments.Step(input, effects);
@@ -208,9 +207,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _absences.OnReport(input.From, absence);
                 break;
             case FenceReport report:
-                _backlog.Add(report.Entry, effects);
-                NoteRate(input.Now, report.Entry.Target, effects);
-                effects.Raise(new FenceEnded(report.Entry));
+                OnFenceReport(input.Now, report.Entry, effects);
                 break;
             case FenceOrdered ordered:
                 _attempts.OnOrdered(input.Now, input.From, ordered, effects);
@@ -219,10 +216,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, "too many confirmations wait here"));
                 break;
             case FenceNode request:
-                var isHeld = request is { IsOff: true, Life: not null }
-                    && _configuration.FindNode(request.Node) is { } target
-                    && _access.TryHold(request, target, Devices, effects);
-                if (!isHeld) OnFenceNode(input.Now, request, effects);
+                OnFenceCommand(input.Now, request, effects);
                 break;
             case TerminateNode request:
                 _orders.OnTerminate(request, effects);
@@ -287,6 +281,31 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
             state.Add($"off: {state.NameOf(fact.Node)}", $"every life up to {fact.Life} ({fact.Reason})");
     }
 
+    private void OnOffNotice(Instant now, NodeId from, OffNotice notice, Effects effects)
+    {
+        if (IsAboutThisIncarnation(notice)) effects.Raise(new DeclaredOff());
+        NoteRates(now, notice, effects);
+        var wasApplied = _off.OnOffNotice(from, notice, effects);
+        if (wasApplied) _attempts.Reconcile(now, effects);
+        if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
+    }
+
+    private void OnFenceReport(Instant now, FenceEntry entry, Effects effects)
+    {
+        _backlog.Add(entry, effects);
+        NoteRate(now, entry.Target, effects);
+        effects.Raise(new FenceEnded(entry));
+    }
+
+    /// <summary>Handles an operator's command. A manual confirmation may first be held, until the devices have shown that this node is not fenced itself.</summary>
+    private void OnFenceCommand(Instant now, FenceNode request, Effects effects)
+    {
+        var isHeld = request is { IsOff: true, Life: not null }
+            && _configuration.FindNode(request.Node) is { } target
+            && _access.TryHold(request, target, Devices, effects);
+        if (!isHeld) OnFenceNode(now, request, effects);
+    }
+
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
         _off.OnQuorumDecided(decided, effects);
@@ -324,6 +343,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         foreach (var record in started.Records)
             if (record is FenceHistoryRecord past)
                 _backlog.Restore(past);
+        // After 'ocf cluster recover', the lowest founder adds the nodes that were declared lost to the history.
         if (started.Recovering() is not { } generation || generation.Founders.Lowest != _self) return;
         foreach (var lost in generation.Lost)
             _backlog.Add(
@@ -336,7 +356,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                     FenceOutcome.Confirmed,
                     TimeSpan.Zero,
                     "an operator says that it is off",
-                    "declared lost by 'ocf cluster recover'", started.Date * 1000, generation.Number),
+                    "declared lost by 'ocf cluster recover'",
+                    At: started.Date * 1000,
+                    Id: generation.Number),
                 effects);
     }
 
@@ -368,7 +390,9 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
     private void NoteRate(Instant now, NodeId node, Effects effects)
     {
         if (!_configuration.AllNodes.Contains(node)) return;
-        if (_off.View is not { } view || !_rate.Note(now, node, view.LastLifeOf(node))) return;
+        if (_off.View is not { } view) return;
+        var isUnsteady = _rate.Note(now, node, view.LastLifeOf(node));
+        if (!isUnsteady) return;
         Invariant.That(_rate.Unsteady.Contains(node));
         effects.After(FenceRate.Window, new SteadyDue(node));
         _attempts.Report(effects);
@@ -382,10 +406,12 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         if (_off.View is not { } view) return;
         Invariant.That(view.Contains(_self));
         for (var i = 0; i < notice.Facts.Count; i++)
-            if (notice.Facts[i] is (var node, var incarnation, OffReason.Fenced)
-                && _configuration.AllNodes.Contains(node)
-                && incarnation >= view.LastLifeOf(node) && !_off.IsOver(node))
-                NoteRate(now, node, effects);
+        {
+            var (node, incarnation, reason) = notice.Facts[i];
+            if (reason != OffReason.Fenced || !_configuration.AllNodes.Contains(node)) continue;
+            var isNew = incarnation >= view.LastLifeOf(node) && !_off.IsOver(node);
+            if (isNew) NoteRate(now, node, effects);
+        }
     }
 
     private bool IsAboutThisIncarnation(OffNotice notice) =>
@@ -416,6 +442,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         _attempts.Reconcile(now, effects);
     }
 
+    /// <summary>Handles a device's reply. If it ends the check that this node is not fenced itself, it releases the request, result or command that was held, along with a reason if that must be refused. Any other reply belongs to a try.</summary>
     private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
     {
         switch (_access.OnReply(reply))

@@ -36,7 +36,7 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>The number of fencings within an hour that makes a node <see cref="Unsteady"/>.</summary>
     public const int UnsteadyAfter = FenceRate.Most;
 
-    /// <summary>Nodes that were fenced so often of late that resources prefer others.</summary>
+    /// <summary>The nodes that were recently fenced so often that resources prefer other nodes.</summary>
     public NodeSet Unsteady { get; init; }
 
     /// <inheritdoc cref="Standings.Fenced"/>
@@ -48,7 +48,9 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>The standings are derived from the public members, which a plug-in may replace.</summary>
     internal Standings Standings => new(View, KnownOff, Fenced & KnownOff, Ended);
 
+    /// <summary>The members that are, or may be, fenced from their storage.</summary>
     internal FencedMembers Members { get; init; }
+
 
     internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
 }
@@ -77,7 +79,7 @@ public enum OffReason
 /// States that an incarnation of a node and all earlier ones have ended, and that nothing they ran is still running.
 /// The fact does not cover later incarnations: it is out of date once any member has agreed to a view with one of them.
 /// </summary>
-/// <param name="Life">Zero if the node was never seen.</param>
+/// <param name="Life">The number of that incarnation; zero if the node was never seen.</param>
 [Wire]
 public readonly partial record struct OffFact(NodeId Node, ulong Life, OffReason Reason);
 
@@ -119,6 +121,7 @@ public sealed record FenceEnded(FenceEntry Entry) : Event;
 /// <summary>
 /// Raised by the monitor of the fence devices, with the members whose last check of the device failed.
 /// </summary>
+/// <param name="Device">The device's index in the configuration.</param>
 /// <param name="Checker">The member whose check caused the change.</param>
 public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : TopicNews
 {

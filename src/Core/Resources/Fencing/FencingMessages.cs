@@ -53,7 +53,7 @@ public sealed partial record FenceReport(FenceEntry Entry) : Message
 }
 
 /// <summary>An incarnation of a node is known to be over; one record for each node.</summary>
-/// <param name="Boot">The <see cref="Started.Boot"/> in which this node has learnt that.</param>
+/// <param name="Boot">The <see cref="Started.Boot"/> in which this node learned the fact.</param>
 [Wire(5, 32), ReleasedAt(4)]
 public sealed partial record OffRecord(OffFact Fact, [Since(FeatureLevel.PairBoots), Max(255)] string Boot) : Record
 {

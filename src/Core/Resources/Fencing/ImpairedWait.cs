@@ -6,8 +6,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// An impaired node waits longer than any healthy one before it fences a lost peer, because the fault is probably its
-/// own (an-idle-node-without-a-carrier-does-not-fence-its-peer). The wait ends, so a sole survivor still recovers.
+/// Delays fencing by an impaired node: one with no carrier, a slow processor or bad links. It waits longer than any healthy node before it fences a lost peer, because the fault is probably its own (an-idle-node-without-a-carrier-does-not-fence-its-peer). The wait is bounded, so a sole survivor still recovers.
 /// </summary>
 internal sealed class ImpairedWait(OffKnowledge off)
 {
@@ -17,7 +16,11 @@ internal sealed class ImpairedWait(OffKnowledge off)
 
     // The deadlines persist across views. Otherwise a node whose views keep changing would never fence a dead peer.
     private readonly Instant?[] _endsAt = new Instant?[NodeSet.Capacity];
+
+    // By peer: the last incarnation that this node has heard.
     private readonly ulong[] _incarnations = new ulong[NodeSet.Capacity];
+
+    // The peers whose fencing is being delayed now.
     private NodeSet _deferred;
     private Impairment _lastImpairment;
 
@@ -67,8 +70,7 @@ internal sealed class ImpairedWait(OffKnowledge off)
 
     /// <summary>Begins the wait for that peer, unless it has begun already.</summary>
     /// <returns>
-    /// When to ask again; zero if the fencing may begin. The repair of this node, or an operator's command, ends the
-    /// wait early.
+    /// The delay until the caller must ask again, or zero if the fencing may begin. It is at most a heartbeat, because the repair of this node, or an operator's command, ends the wait early.
     /// </returns>
     public TimeSpan Defer(Instant now, NodeId peer)
     {

@@ -20,13 +20,21 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
     // The latest report of each peer. A report may arrive before its view is installed.
     private readonly List<(NodeId From, AdmissionReport Report)> _reports = [];
+
+    // This node's last report to its peers, and its last verdict to the other components.
     private AdmissionReport _sent = new(ViewId.None, NodeStage.Admitted, IsArmed: false, NodeSet.Empty);
     private AdmissionChanged _lastReported = AdmissionChanged.Admitted;
+
+    // The last report on whether this node can fence itself. While there is none, admission does not depend on that.
     private SelfFencingChanged? _own;
+
+    // The members that have stored this node's report in this view, and the peers whose reports this node has yet to acknowledge.
     private NodeSet _holders;
     private NodeSet _unanswered;
     private bool _lacksStorage;
     private bool _isStored;
+
+    // Whether the timer for AdmissionOverdue was set, and whether it has fired.
     private bool _hasTimer;
     private bool _isOverdue;
 
@@ -90,16 +98,20 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     {
         // Report even before the first view: the first resource report must show the admission state, or the
         // coordinator stops a resource to move it here.
-        if (off.View is null) ReportVerdict(effects);
-        if (off.View is not { } view) return;
+        if (off.View is not { } view)
+        {
+            ReportVerdict(effects);
+            return;
+        }
         var isShared = view.Level >= FeatureLevel.Admission;
         if (view.Id != _sent.View)
         {
             _sent = new(view.Id, NodeStage.Admitted, IsArmed: false, Cutting: default);
             _holders = NodeSet.Of(off.Self);
         }
+
         Answer(view, effects);
-        _isStored = _isStored || (_own is { IsReady: true } && off.IsQuorate && (!isShared || IsStoredIn(view)));
+        if (!_isStored && _own is { IsReady: true } && off.IsQuorate) _isStored = !isShared || IsStoredIn(view);
         if (_own is not null && off.IsQuorate && !_hasTimer)
         {
             _hasTimer = true;
@@ -110,8 +122,10 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
         var stage = _lastReported.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
         var isArmed = _own is { IsReady: true } && !_isStored;
         var cutting = execution.Cutting & view.Nodes;
-        if (!isShared || (stage, isArmed, cutting) == (_sent.Stage, _sent.IsArmed, _sent.Cutting)) return;
-        effects.Send(view.Nodes - off.Self, _sent = new AdmissionReport(view.Id, stage, isArmed, cutting));
+        var isUnchanged = stage == _sent.Stage && isArmed == _sent.IsArmed && cutting == _sent.Cutting;
+        if (!isShared || isUnchanged) return;
+        _sent = new AdmissionReport(view.Id, stage, isArmed, cutting);
+        effects.Send(view.Nodes - off.Self, _sent);
     }
 
     /// <summary>Sends this node's report again to those nodes, and its answers to theirs.</summary>
@@ -148,7 +162,10 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
 
     private void ReportVerdict(Effects effects)
     {
-        if (Judge() is var verdict && verdict != _lastReported) effects.Raise(_lastReported = verdict);
+        var verdict = Judge();
+        if (verdict == _lastReported) return;
+        _lastReported = verdict;
+        effects.Raise(verdict);
     }
 
     private AdmissionChanged Judge()

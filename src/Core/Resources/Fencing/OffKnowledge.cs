@@ -14,8 +14,12 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 {
     private readonly FenceLedger _ledger = new(configuration.AllNodes);
     private readonly PairTakeover _takeover = new();
+
+    // By sender: the view of its last notice, and a notice that arrived before its view was installed.
     private ViewId[] _noticed = new ViewId[configuration.Nodes.Count];
     private OffNotice?[] _early = new OffNotice?[configuration.Nodes.Count];
+
+    // By node: the newest incarnation that this node had seen before it started.
     private IReadOnlyList<ulong> _seenBeforeStart = [];
     private bool _noticesOverdue;
     private string _boot = "";
@@ -105,12 +109,15 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         if (started.Recovering() is not { } generation)
         {
             foreach (var record in started.Records)
-                if (record is OffRecord off && !Stale.TryDoubt(off, started, effects))
-                    _ledger.Restore(off.Fact);
+            {
+                if (record is not OffRecord off) continue;
+                var isDoubted = Stale.TryDoubt(off, started, effects);
+                if (!isDoubted) _ledger.Restore(off.Fact);
+            }
             return;
         }
 
-        // The lost nodes may have known later incarnations of the others, so only the operator's declaration counts.
+        // This start follows 'ocf cluster recover'. The lost nodes may have known later incarnations of the others, so only the operator's declaration counts.
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, First: 0, NodeSet.Capacity));
         foreach (var node in generation.Lost)
         {
@@ -132,18 +139,23 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         if (View is not null || !peer.IsKeptOut || !peer.IsServing) return;
         if (!PairRules.PeerMayWorkUnseen(configuration)) return;
         var seen = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
-        if (!Facts.Any(fact => fact.Node == peer.Node && seen <= fact.Life && fact.Life < peer.Incarnation)) return;
+        var isWronglyOff =
+            Facts.Any(fact => fact.Node == peer.Node && seen <= fact.Life && fact.Life < peer.Incarnation);
+        if (!isWronglyOff) return;
         _ledger.Forget(peer.Node);
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, peer.Node.Index, peer.Node.Index));
     }
 
     public void OnPeerChecked(PowerReply reply, Effects effects)
     {
-        if (Stale.OnReply(reply, effects) is not { } fact || !_ledger.Learn(fact)) return;
+        if (Stale.OnReply(reply, effects) is not { } fact) return;
+        var isNew = _ledger.Learn(fact);
+        if (!isNew) return;
         Remember(fact, effects);
         Notify(effects);
     }
 
+    /// <summary>Whether every incarnation of the node that the view knows of has ended.</summary>
     public bool IsOver(NodeId node) => View is not null && _ledger.IsOver(node, View);
 
     /// <summary>
@@ -239,7 +251,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         if (!_ledger.Learn(fact)) return;
         // A renewed fact starts no takeover, because a node that keeps restarting must not use up the epochs.
         var isRenewed = Stale.Fact is { } stale && stale.Node == fact.Node && stale.Life >= fact.Life;
-        if (isRenewed || !_takeover.TryHold(fact, View, configuration, effects)) Remember(fact, effects);
+        var isHeld = !isRenewed && _takeover.TryHold(fact, View, configuration, effects);
+        if (!isHeld) Remember(fact, effects);
         Notify(effects);
     }
 

@@ -21,9 +21,10 @@ internal sealed class OwnAccess(NodeId self)
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(5);
 
+    // One entry for each device that has yet to answer for a held item.
     private readonly List<(long Call, string Device, object Held)> _open = [];
 
-    // Counts down, because the calls of FenceExecution share the component and count up.
+    // Call ids count down, so that they differ from those of FenceExecution, which count up in the same component.
     private long _lastCall = long.MaxValue;
 
     /// <summary>The device that has fenced this incarnation. Unfencing counts only for the next one.</summary>
@@ -42,7 +43,8 @@ internal sealed class OwnAccess(NodeId self)
         foreach (var device in cluster.Fencing)
         {
             if (!device.LeavesPower || !device.Targets.Contains(self)) continue;
-            _open.Add((--_lastCall, device.Id, held));
+            _lastCall--;
+            _open.Add((_lastCall, device.Id, held));
             var timeout = device.Timeout < MaxTimeout ? device.Timeout : MaxTimeout;
             effects.Ask(new PowerCall(_lastCall, device, self, PowerAction.Check, timeout));
         }
@@ -60,8 +62,12 @@ internal sealed class OwnAccess(NodeId self)
         if (index < 0) return null;
         var (_, device, held) = _open[index];
         _open.RemoveAt(index);
-        if (reply.Outcome != PowerOutcome.Off && FencedBy is null)
-            return _open.Exists(each => each.Held == held) ? null : (held, null);
+        var isFenced = reply.Outcome == PowerOutcome.Off || FencedBy is not null;
+        if (!isFenced)
+        {
+            var awaitsOtherDevice = _open.Exists(each => each.Held == held);
+            return awaitsOtherDevice ? null : (held, null);
+        }
         _open.RemoveAll(each => each.Held == held);
         device = FencedBy ?? device;
         return (held, $"this node is itself fenced by {device} and may lack changes; bring the other node back");

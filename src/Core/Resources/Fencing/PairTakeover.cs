@@ -11,7 +11,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class PairTakeover
 {
+    // Whether this node has been alone since it started from an existing store, and so may have missed its peer's work.
     private bool _mayLackHistory;
+
+    // The fact that is held back, and the epoch that a view must exceed before it counts.
     private (OffFact Fact, ulong Epoch)? _held;
 
     /// <summary>The peer, while it does not count as off yet.</summary>
@@ -22,6 +25,7 @@ internal sealed class PairTakeover
     /// </summary>
     public void OnStarted(Started started) => _mayLackHistory = started.History is { IsNew: false };
 
+    /// <summary>Holds back the fact that the peer is off, and asks for a higher epoch. Returns false if the fact counts at once.</summary>
     public bool TryHold(OffFact fact, View view, ClusterConfiguration cluster, Effects effects)
     {
         if (!_mayLackHistory || !PairRules.IsMember(cluster, fact.Node)) return false;
@@ -35,7 +39,8 @@ internal sealed class PairTakeover
     /// <returns>The fact that counts from this view on.</returns>
     public OffFact? OnView(View view, Effects effects)
     {
-        _mayLackHistory &= (view.Nodes - view.Remotes).Count == 1;
+        var isAlone = (view.Nodes - view.Remotes).Count == 1;
+        if (!isAlone) _mayLackHistory = false;
         if (_held is not var (fact, epoch)) return null;
         if (_mayLackHistory && view.Id.Epoch <= epoch)
         {

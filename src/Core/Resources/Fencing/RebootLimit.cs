@@ -35,6 +35,8 @@ internal sealed class RebootLimit(OffKnowledge off)
     // The incarnations that this node has asked to reset themselves.
     private readonly List<(NodeId Node, ulong Incarnation)> _resetting = [];
     private ViewId _checked;
+
+    // The nodes that were fenced and have not returned yet, and the nodes that this one has left off.
     private NodeSet _fenced;
     private NodeSet _leftOff;
 
@@ -43,7 +45,7 @@ internal sealed class RebootLimit(OffKnowledge off)
 
     private ClusterConfiguration Cluster => off.Configuration;
 
-    /// <summary>Notes the nodes that were fenced or have returned. Called after each step.</summary>
+    /// <summary>Records the nodes that were fenced or have returned. Called after each step.</summary>
     public void Check(Instant now, Effects effects)
     {
         if (off is not { IsQuorate: true, View: { Level: >= FeatureLevel.RebootLimits } view }) return;
@@ -110,6 +112,7 @@ internal sealed class RebootLimit(OffKnowledge off)
         && !off.Facts.Any(
             fact => fact.Node == last.Node && fact.Reason == OffReason.Left && fact.Life >= last.Incarnation);
 
+    /// <summary>A node's return after a fencing. It was <c>Age</c> old when this node recorded it, at <c>NotedAt</c>.</summary>
     private sealed record Return(NodeId Node, ulong Incarnation, Instant NotedAt, TimeSpan Age)
     {
         public TimeSpan AgeAt(Instant now) => now > NotedAt ? Age + (now - NotedAt) : Age;
@@ -123,5 +126,6 @@ internal sealed partial record ReturnNotice(NodeId Node, ulong Incarnation, Time
 {
     public override Channel Channel => Channel.Reliable;
 
+    // The bound keeps sums of ages from overflowing.
     internal override bool IsPlausible => Age.Ticks is >= 0 and < long.MaxValue / 4;
 }

@@ -22,7 +22,7 @@ internal sealed class StaleProof(OffKnowledge off)
     private readonly List<string> _confirming = [];
     private readonly List<string> _denying = [];
 
-    // Far from the calls of FenceExecution and OwnAccess, which share the component.
+    // The ids start far from those of FenceExecution and OwnAccess, which make calls in the same component.
     private long _lastCall = long.MaxValue / 2;
 
     // The peer has been on since the record was stored, so it may have commits that this node lacks. Only an operator
@@ -34,12 +34,14 @@ internal sealed class StaleProof(OffKnowledge off)
 
     private ClusterConfiguration Cluster => off.Configuration;
 
-    /// <returns>False if the record still counts.</returns>
+    /// <summary>Puts a stored record in doubt at startup, and schedules its verification.</summary>
+    /// <returns>False if the record needs no verification.</returns>
     public bool TryDoubt(OffRecord stored, Started started, Effects effects)
     {
         var (node, incarnation, _) = stored.Fact;
-        if (!PairRules.IsMember(Cluster, node) || node == off.Self
-            || incarnation < started.History?.LastSeen.ElementAtOrDefault(node.Index)) return false;
+        if (!PairRules.IsMember(Cluster, node) || node == off.Self) return false;
+        var isOutdated = incarnation < started.History?.LastSeen.ElementAtOrDefault(node.Index);
+        if (isOutdated) return false;
 
         // Without wait-for-all the peer may even have taken over during a restart, so it is fenced again.
         _isRefuted = PairRules.StartsAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
@@ -88,6 +90,7 @@ internal sealed class StaleProof(OffKnowledge off)
             case { Outcome: PowerOutcome.Off, IsBareExitCode: true } when isAboutPeer:
                 if (device.Targets.Contains(off.Self)) Ask(device, off.Self, effects);
                 break;
+            // The peer is off, or this node is on, which validates the bare exit code for the peer.
             case { Outcome: PowerOutcome.Off, IsStateless: false } when isAboutPeer:
             case { Outcome: PowerOutcome.On, IsStateless: false }:
                 _confirming.Add(device.Id);
@@ -101,7 +104,8 @@ internal sealed class StaleProof(OffKnowledge off)
 
     private void Ask(FencingDevice device, NodeId target, Effects effects)
     {
-        var call = new PowerCall(++_lastCall, device, target, PowerAction.Check, device.Timeout);
+        _lastCall++;
+        var call = new PowerCall(_lastCall, device, target, PowerAction.Check, device.Timeout);
         _open.Add(call);
         effects.Ask(call);
     }

@@ -18,6 +18,7 @@ internal sealed class AgentCalls(LocalResources resources)
     /// <summary>Reloads under way.</summary>
     public int Reloading { get; private set; }
 
+    /// <summary>A call id is the call count times this number, plus the resource's index.</summary>
     private int Stride => Math.Max(1, resources.Count);
 
     /// <summary>
@@ -33,6 +34,7 @@ internal sealed class AgentCalls(LocalResources resources)
         foreach (var resource in resources.All)
             if (resource is { State: ResourceState.Unknown, CallId: 0 }) _toProbe.Enqueue(resource);
             else if (resource.State == ResourceState.Unknown) probes++;
+        // Fill the free probe slots.
         for (; probes < Executor.ProbesAtOnce; probes++) ProbeNext(effects);
         WatchProbes(effects);
     }
@@ -84,9 +86,8 @@ internal sealed class AgentCalls(LocalResources resources)
         resource.OwnNotices = null;
         resource.Obey(order);
         resources.Enter(resource, ResourceState.Starting, effects);
-        var start = resource.Definition.StartTimeout;
-        var migrate = resource.Definition.MigrateTimeout;
-        Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects, update);
+        var timeout = how == AgentAction.Start ? resource.Definition.StartTimeout : resource.Definition.MigrateTimeout;
+        Call(resource, how, TimeSpan.Zero, timeout, effects, update);
         Invariant.That(resource.State == ResourceState.Starting);
     }
 
@@ -383,13 +384,15 @@ internal sealed class AgentCalls(LocalResources resources)
         Call(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, own.Update);
     }
 
+    /// <summary>Calls the resource's agent. A call that may activate the resource expires if a slow disk holds it back for a token.</summary>
     public void Call(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
         PeerNews? update = null, int depth = 0)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
-        _lastId = ++_calls * Stride + resource.Definition.Index % Stride;
+        _calls++;
+        _lastId = _calls * Stride + resource.Definition.Index % Stride;
         var call = resource.BeginCall(_lastId, action, interval, timeout);
         if (depth != 0 || update is not null) call = call with { Depth = depth, News = update };
         if (action == AgentAction.Reload) Reloading++;

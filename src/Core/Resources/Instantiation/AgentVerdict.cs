@@ -112,9 +112,7 @@ public static class AgentVerdict
     };
 
     /// <summary>
-    /// Returns the recovery that is still required after the action has succeeded. A pending demotion is cleared by a
-    /// stop, or it would hit the next promotion (a-standby-that-once-failed-is-promoted-only-once). So is a pending
-    /// fencing: a stop in its place means that the others could not do without the node.
+    /// Returns the recovery that is still required after the action has succeeded. A stop clears a pending demotion, which would otherwise hit the next promotion (a-standby-that-once-failed-is-promoted-only-once). A stop also clears a pending fencing, because it was chosen instead only if the others could not do without the node.
     /// </summary>
     internal static OnFail DemandAfter(AgentAction action, OnFail demand) => (action, demand) switch
     {

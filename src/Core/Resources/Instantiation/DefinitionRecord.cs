@@ -3,10 +3,11 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>All that a node needs to find and stop an instance after the configuration has changed.</summary>
-/// <param name="Parameters">Each as <c>name=value</c>, like the limits.</param>
+/// <param name="Slot">The record's key in the store.</param>
+/// <param name="Parameters">The agent's parameters, each as <c>name=value</c>. The limits have the same form.</param>
 /// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
 /// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
-/// <param name="Successor">Of an orphan: the id of the resource that has taken its place; empty for none.</param>
+/// <param name="Successor">For an orphan (a deleted resource that may still run): the id of the resource that has replaced it; empty for none.</param>
 [Wire(6, 33), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionRecord(
     ulong Slot,
@@ -90,8 +91,12 @@ internal readonly partial record struct StoredClone(
     public Resource ApplyTo(Resource resource)
     {
         if (NodeMax == 0)
-            return resource with { CloneOptions = new(
-                Max, PromotedMax, IsInterleaved: false, IsOrdered: false) { Notifies = Notifies } };
+        {
+            return resource with
+            {
+                CloneOptions = new(Max, PromotedMax, IsInterleaved: false, IsOrdered: false) { Notifies = Notifies },
+            };
+        }
         var clone = new UniqueClone(
             new ResourceGroup(Index: 0, resource.Id, [resource], Scores: [], Stickiness: 0, Started: false),
             Max,

@@ -12,16 +12,22 @@ namespace Ocf.Resources;
 /// An operator may empty the data directory while an instance runs with parameters that the cluster file no longer has.
 /// No probe would find it, and it would run twice. So each change also goes to the <see cref="IBootNotes"/>, which the
 /// next start prefers (a-changed-resource-is-found-after-its-node-has-lost-its-disk).
+/// <para>So there are two sources at startup. Boot notes last until the machine reboots, and the last note for a resource counts. If there are none, the stored records count, but only if the stored <see cref="DefinitionBootRecord"/> names the current boot.</para>
 /// </remarks>
 internal sealed class DefinitionStore
 {
     /// <summary>The agent name that marks a boot note as a deletion.</summary>
     private const string Deleted = "";
 
+    // The records in the store, by resource id, and the next free record key.
     private readonly SortedDictionary<string, DefinitionRecord> _stored = new(StringComparer.Ordinal);
     private ulong _nextSlot;
+
+    // The machine's current boot, and the boot that the store's boot record names.
     private string _boot = "";
     private string? _storedBoot;
+
+    // The number of boot notes that were added since they were last rewritten.
     private int _addedNotes;
 
     /// <summary>
@@ -64,7 +70,13 @@ internal sealed class DefinitionStore
         }
 
         foreach (var resource in obsolete) Delete(resource, effects);
-        if (_storedBoot != _boot && _stored.Count > 0) effects.Write(new DefinitionBootRecord(_storedBoot = _boot));
+        if (_storedBoot != _boot && _stored.Count > 0)
+        {
+            _storedBoot = _boot;
+            effects.Write(new DefinitionBootRecord(_boot));
+        }
+
+        // The first call opens the store. Until now, no boot notes were written.
         if (!IsOpen) NoteAll(effects);
         IsOpen = true;
     }
@@ -73,9 +85,12 @@ internal sealed class DefinitionStore
     {
         Invariant.That(record.Agent != Deleted);
         var stored = _stored.GetValueOrDefault(record.Resource);
-        record = record with { Slot = stored?.Slot ?? _nextSlot++ };
+        var slot = stored?.Slot ?? _nextSlot;
+        if (stored is null) _nextSlot++;
+        record = record with { Slot = slot };
         if (record == stored) return;
-        Note(_stored[record.Resource] = record, effects);
+        _stored[record.Resource] = record;
+        Note(record, effects);
         effects.Write(record);
     }
 
@@ -92,7 +107,8 @@ internal sealed class DefinitionStore
     private void Note(DefinitionRecord record, Effects effects)
     {
         if (!IsOpen) return;
-        if (++_addedNotes > _stored.Count) NoteAll(effects);
+        _addedNotes++;
+        if (_addedNotes > _stored.Count) NoteAll(effects);
         else effects.Ask(new BootNote([record], IsWhole: false));
     }
 

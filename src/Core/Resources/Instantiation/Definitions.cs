@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class Definitions
 {
+    private const uint FnvOffsetBasis = 2166136261, FnvPrime = 16777619;
+
+    /// <summary>The multiplier of Fibonacci hashing, which mixes each part's hash before it is added.</summary>
+    private const uint GoldenRatio = 2654435769;
+
     public static bool HasSameDefinition(this Resource one, Resource other) =>
         one.HasSameAgent(other) && one.Parameters.Count == other.Parameters.Count
         && one.Parameters.All(other.Parameters.Contains);
@@ -18,7 +23,7 @@ internal static class Definitions
     /// <summary>FNV-1a of each part, added up so that the order of the parameters does not matter.</summary>
     public static string Digest(this Resource resource) => resource.Parameters
         .Select(each => $"{each.Key}={each.Value}").Append($"{resource.Agent} {resource.Process.User}")
-        .Select(part => part.Aggregate(2166136261u, (hash, letter) => unchecked((hash ^ letter) * 16777619u)))
-        .Aggregate((sum, hash) => unchecked(sum + (hash ^ hash >> 15) * 2654435769u))
+        .Select(part => part.Aggregate(FnvOffsetBasis, (hash, letter) => unchecked((hash ^ letter) * FnvPrime)))
+        .Aggregate((sum, hash) => unchecked(sum + (hash ^ hash >> 15) * GoldenRatio))
         .ToString("x8", CultureInfo.InvariantCulture);
 }

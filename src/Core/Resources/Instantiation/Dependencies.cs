@@ -6,16 +6,12 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The position of a resource in the stop order, derived from groups and order constraints. It is stored with the
-/// resource, because the configuration no longer describes an orphan.
+/// resource, because the configuration no longer describes an orphan (a deleted resource that may still run).
 /// </summary>
 /// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
 /// <param name="Dependents">The resources that stop before it, nearest first.</param>
-/// <param name="Users">
-/// A bit for each dependent that is ordered after it by a chain of groups and mandatory orders.
-/// </param>
-/// <param name="PromotedUsers">
-/// A bit for each dependent of which only the promoted role is ordered after it in that way.
-/// </param>
+/// <param name="Users">A bit mask over <c>Dependents</c>. It marks those that need this resource, because a chain of groups and mandatory orders leads from it to them.</param>
+/// <param name="PromotedUsers">The same kind of mask, for the dependents that need this resource only in their promoted role.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record Dependencies(
     [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
@@ -63,6 +59,7 @@ internal sealed partial record Dependencies(
         var edges = StopOrder.Of(configuration).Edges;
         var before = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
         var after = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
+        // The resources that an order names as one of several, any of which will do.
         var alternatives = new SortedSet<int>(
             from order in configuration.Orders
             where order.Sets.Count > 0
@@ -85,7 +82,7 @@ internal sealed partial record Dependencies(
                 .Where(place => place >= 0).Aggregate(0UL, (bits, place) => bits | 1UL << place);
         }
 
-        // The change that deletes the resource may remove the later links of the chain too.
+        // Returns the direct and indirect users. All are stored, because the change that deletes the resource may remove the later links of the chain too.
         List<StopStep> ChainOfUsers(Resource resource)
         {
             var chain = new List<StopStep> { new(resource.Index) };
@@ -96,6 +93,7 @@ internal sealed partial record Dependencies(
             return chain;
         }
 
+        // A breadth-first search that returns at most Max ids, nearest first.
         string[] Reach(Resource from, ILookup<int, int> next)
         {
             var found = new List<int> { from.Index };

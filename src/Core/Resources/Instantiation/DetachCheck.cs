@@ -20,24 +20,29 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
         if (!leaving.ProbesFirst) return;
         _isAnswerDue = true;
         foreach (var resource in resources.All)
-            if (resource is { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false }
-                && !(resources.IsManaged(resource) && resources.Care.Maintenance.IsEmpty))
-                resources.Enter(resource, ResourceState.Unknown, effects);
+        {
+            if (resource is not { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false })
+                continue;
+            var isUnderControl = resources.IsManaged(resource) && resources.Care.Maintenance.IsEmpty;
+            if (!isUnderControl) resources.Enter(resource, ResourceState.Unknown, effects);
+        }
         calls.ProbeUnknown(effects);
     }
 
+    /// <summary>Reports what a leaving node leaves running, once those resources have settled, or that it does not detach.</summary>
     public void AfterStep(Effects effects)
     {
         if (!resources.IsLeaving || alone.MayRejoin || resources.View is not { } view) return;
         var active = resources.All.Where(each => each.State != ResourceState.Stopped);
-        if (view.Level < FeatureLevel.Detaching || !active.Any() || active.Any(resources.IsManaged))
-            Report(instances: null, effects);
+        var canDetach = view.Level >= FeatureLevel.Detaching && active.Any() && !active.Any(resources.IsManaged);
+        if (!canDetach) Report(instances: null, effects);
         else if (!active.Any(IsBusy) && !resources.Tickets.AreInUse) Report(Instances(), effects);
     }
 
     private static bool IsBusy(LocalResource resource) =>
         resource.State.IsChanging() || resource is { State: ResourceState.Unknown, CallId: not 0 };
 
+    /// <summary>Lists the states to report. Active resources come first, in case the list is truncated.</summary>
     private InstanceState[] Instances() =>
     [
         .. resources.All.OrderBy(each => each.State == ResourceState.Stopped).Take(InstanceState.MaxCount)

@@ -147,10 +147,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnStarted(started, effects);
                 break;
             case QuorumDecided decided:
-                if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeBesideMaintenance(effects);
-                _resources.OnQuorumDecided(decided.WithRemotes(), effects);
-                _alone.OnQuorumDecided(decided);
-                _reconciler.ReloadOutdated(effects);
+                OnQuorumDecided(decided, effects);
                 break;
             case AgentReply reply when _resources.Awaiting(reply.Id) is { } resource:
                 OnReply(input.Now, resource, reply, effects);
@@ -253,6 +250,14 @@ public sealed class Executor : IInstantiation, IDescribed
         effects.After(_alone.Timeout, new AloneTooLong());
     }
 
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeBesideMaintenance(effects);
+        _resources.OnQuorumDecided(decided.WithRemotes(), effects);
+        _alone.OnQuorumDecided(decided);
+        _reconciler.ReloadOutdated(effects);
+    }
+
     private void StoreDefinitions(Effects effects)
     {
         _resources.OpenStore(effects);
@@ -298,6 +303,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _watch.Advance(resource, effects);
     }
 
+    /// <summary>Applies a change of which resources are unmanaged or under maintenance.</summary>
     private void OnCareChanged(CareChanged care, Effects effects)
     {
         var last = _resources.Care;
@@ -327,7 +333,8 @@ public sealed class Executor : IInstantiation, IDescribed
         if (resource.IsGone) _reconciler.Advance(resource, effects);
         _watch.ForgetEvidence(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
-        if (resource.CallId == 0 && (isDown || (forget.LooksAlways && resource.State.IsRunning())))
+        var needsProbe = isDown || (forget.LooksAlways && resource.State.IsRunning());
+        if (resource.CallId == 0 && needsProbe)
         {
             // The operator may or may not have fixed the resource by hand, so probe it.
             _calls.CheckAgain(resource, effects);

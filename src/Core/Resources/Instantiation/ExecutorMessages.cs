@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 /// The coordinator's request that a node start, stop, promote or demote a resource (paper 4.4.1). The id makes a
 /// repeated request harmless, and the view invalidates requests from a deposed coordinator.
 /// </summary>
+/// <param name="News">What the agent is told about the other instances of a clone.</param>
 /// <param name="Peer">For a live migration: the node at the other end.</param>
 /// <param name="Settings">
 /// The hash of the configuration with which the action was planned; zero before protocol level 3.
@@ -35,7 +36,7 @@ public sealed partial record RunAction(
     internal override bool IsPlausible => ActionId > 0;
 }
 
-/// <summary>The configuration has changed: actions up to that id which have not begun must not begin.</summary>
+/// <summary>Revokes the actions with ids up to <c>UpTo</c> that have not begun yet, because the configuration has changed.</summary>
 [Wire(6, 10), Since(FeatureLevel.ChangesInView)]
 internal sealed partial record RevokeActions(ViewId View, long UpTo) : Message
 {
@@ -73,6 +74,7 @@ public sealed partial record ResourceReport(
 /// The hash of the configuration of the sender. A report counts only where the vital settings are the same, because
 /// nodes apply a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
 /// </param>
+/// <param name="First">The index of the first resource in this part.</param>
 /// <param name="Orphans">How many orphans the sender has reported just before.</param>
 [Wire(7, 7), ReleasedAt(2)]
 public sealed partial record NodeReport(
@@ -102,7 +104,7 @@ public sealed partial record NodeReportWanted(ViewId View) : Message
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>An operator's request about a resource (a "wish"), which the coordinator sends to all members.</summary>
+/// <summary>An operator's request about a resource, which the coordinator sends to all members.</summary>
 /// <remarks>
 /// The link can skip messages, and a report may predate the request. So requests are numbered from one in each view,
 /// and each report carries the last number that its node has applied. At protocol level 1 all numbers are zero.

@@ -16,11 +16,13 @@ public readonly partial record struct FailedAction(AgentAction Action, AgentOutc
         ? string.Create(CultureInfo.InvariantCulture, $"{action}/{outcome}/{code}")
         : "-";
 
-    internal static FailedAction? Read(string word) =>
-        word.Split('/') is [var action, var outcome, var code]
-        && Enum.TryParse<AgentAction>(action, out var what) && Enum.IsDefined(what)
-        && Enum.TryParse<AgentOutcome>(outcome, out var how) && Enum.IsDefined(how)
-        && int.TryParse(code, CultureInfo.InvariantCulture, out var exitCode)
-            ? new FailedAction(what, how, exitCode)
-            : null;
+    /// <summary>Parses the result of <see cref="WordOf"/>. Returns null for "-" or a malformed text.</summary>
+    internal static FailedAction? Read(string word)
+    {
+        if (word.Split('/') is not [var actionText, var outcomeText, var codeText]) return null;
+        if (!Enum.TryParse<AgentAction>(actionText, out var action) || !Enum.IsDefined(action)) return null;
+        if (!Enum.TryParse<AgentOutcome>(outcomeText, out var outcome) || !Enum.IsDefined(outcome)) return null;
+        if (!int.TryParse(codeText, CultureInfo.InvariantCulture, out var exitCode)) return null;
+        return new FailedAction(action, outcome, exitCode);
+    }
 }

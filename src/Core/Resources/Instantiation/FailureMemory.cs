@@ -19,6 +19,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
 {
     private const string Prefix = "failures-";
 
+    // The ids of the resources that have a failure attribute.
     private readonly SortedSet<string> _kept = new(StringComparer.Ordinal);
     private string _boot = "";
     private bool _hasRecalled;
@@ -42,14 +43,22 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
                 Keep(changed, effects);
                 break;
             case Reconfigured reconfigured:
-                configuration = reconfigured.Next;
-                foreach (var id in _kept.Where(each => configuration.FindResource(each) < 0).ToArray())
-                    Keep(new FailuresChanged(
-                        id, FailCount: 0, ResourceBan.None, OnFail.Ignore, Reason: "", Failed: null), effects);
+                OnReconfigured(reconfigured.Next, effects);
                 break;
             case AttributesChanged { IsCurrent: true } changed when !_hasRecalled:
                 Recall(changed, effects);
                 break;
+        }
+    }
+
+    /// <summary>Removes the failures of deleted resources.</summary>
+    private void OnReconfigured(ClusterConfiguration next, Effects effects)
+    {
+        configuration = next;
+        foreach (var id in _kept.Where(each => configuration.FindResource(each) < 0).ToArray())
+        {
+            var cleared = new FailuresChanged(id, FailCount: 0, ResourceBan.None, OnFail.Ignore, Reason: "", Failed: null);
+            Keep(cleared, effects);
         }
     }
 
@@ -59,11 +68,17 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         var isClean = changed is { FailCount: 0, Ban: ResourceBan.None };
         Invariant.That(!isClean || changed.Demands == OnFail.Ignore);
         Invariant.That(changed.FailCount >= 0 && !_boot.Contains(' ')); // Else it could not be read back.
-        if (isClean && !_kept.Remove(changed.Resource)) return;
-        effects.Raise(new ComponentCommand(StateCommand.Of(isClean
-            ? new StateAction(StateActionKind.Remove, key)
-            : new StateAction(StateActionKind.Set, key, TextOf(changed)))));
-        if (!isClean) _kept.Add(changed.Resource);
+        if (isClean)
+        {
+            var wasStored = _kept.Remove(changed.Resource);
+            if (!wasStored) return;
+            effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Remove, key))));
+            return;
+        }
+
+        var set = new StateAction(StateActionKind.Set, key, TextOf(changed));
+        effects.Raise(new ComponentCommand(StateCommand.Of(set)));
+        _kept.Add(changed.Resource);
     }
 
     /// <summary>
@@ -118,15 +133,16 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     internal static FailuresRecalled? Read(Resource resource, string? value, out string boot)
     {
         boot = "";
-        if (value?.Split(' ', 6) is not [var machine, var count, var ban, var demands, var failed, var reason])
+        if (value?.Split(' ', 6) is not [var origin, var countText, var banText, var demandsText, var failed, var reason])
             return null;
-        var parts = machine.Split('@');
+        // The first word is BOOT@DIGEST@TIME. The digest and the time may be missing.
+        var parts = origin.Split('@');
         boot = parts[0];
         if (parts is [_, var digest, ..] && digest != resource.Digest()) return null;
         _ = uint.TryParse(parts.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var at);
-        return int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var failures)
-            && Enum.TryParse<ResourceBan>(ban, out var where) && Enum.TryParse<OnFail>(demands, out var what)
-            ? new FailuresRecalled(resource.Id, failures, where, what, reason, FailedAction.Read(failed)) { At = at }
-            : null;
+        if (!int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var count)) return null;
+        if (!Enum.TryParse<ResourceBan>(banText, out var ban)) return null;
+        if (!Enum.TryParse<OnFail>(demandsText, out var demands)) return null;
+        return new FailuresRecalled(resource.Id, count, ban, demands, reason, FailedAction.Read(failed)) { At = at };
     }
 }

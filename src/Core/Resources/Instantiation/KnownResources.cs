@@ -22,6 +22,8 @@ internal abstract class KnownResources
     private readonly SortedDictionary<string, Resource> _deleted = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, LocalResource> _byNumber = [];
     private readonly DefinitionStore _store = new();
+
+    // By resource index: the configured resources, and the index of each one's group.
     private LocalResource[] _all = [];
     private int[] _groupOf = [];
     private int _numbers;
@@ -93,12 +95,13 @@ internal abstract class KnownResources
     /// because nothing stops that instance. Otherwise it would be started or promoted elsewhere
     /// (a-rename-under-maintenance-starts-no-second-instance).
     /// </summary>
-    public ResourceState StateWithOrphan(LocalResource resource) =>
-        resource.State != ResourceState.Stopped || IsManaged(resource)
-        || (resource.Predecessor ?? OrphanBefore(resource)) is not { IsGone: false } orphan
-            ? resource.State
-            : orphan.State.HasRole() && resource.Definition.IsPromotable ? ResourceState.Promoted
-            : ResourceState.Started;
+    public ResourceState StateWithOrphan(LocalResource resource)
+    {
+        if (resource.State != ResourceState.Stopped || IsManaged(resource)) return resource.State;
+        if ((resource.Predecessor ?? OrphanBefore(resource)) is not { IsGone: false } orphan) return resource.State;
+        var mayBePromoted = orphan.State.HasRole() && resource.Definition.IsPromotable;
+        return mayBePromoted ? ResourceState.Promoted : ResourceState.Started;
+    }
 
     /// <summary>Returns the orphan that the resource has replaced and not adopted.</summary>
     private LocalResource? OrphanBefore(LocalResource resource) =>
@@ -112,7 +115,14 @@ internal abstract class KnownResources
     public LocalResource? Awaiting(long call)
     {
         Invariant.That(call > 0);
-        return Count > 0 && _all[call % Count] is var likely && likely.CallId == call ? likely : FindCaller(call);
+        // A call id contains the resource's index, which is still right unless the configuration has changed.
+        if (Count > 0)
+        {
+            var likely = _all[call % Count];
+            if (likely.CallId == call) return likely;
+        }
+
+        return FindCaller(call);
     }
 
     /// <summary>Finds what an earlier incarnation may have left running, or was about to receive.</summary>
@@ -128,10 +138,12 @@ internal abstract class KnownResources
         {
             var resource = Find(record.Resource);
             var successor = Find(renamed.GetValueOrDefault(record.Resource, record.Successor));
-            if (resource is null
-                && (successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode)))
+            var mustBeTracked =
+                successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode);
+            if (resource is null && mustBeTracked)
             {
-                _orphans.Add(record.Resource, resource = Create(record.ToResource(), isUnprobed: false));
+                resource = Create(record.ToResource(), isUnprobed: false);
+                _orphans.Add(record.Resource, resource);
                 successor ??= FindReplacement(record.Dependencies, created);
                 if (successor is { IsUnprobed: false }) successor.Succeed(resource);
                 resource.Orphan(record.Dependencies, isReleased: false);
@@ -141,7 +153,9 @@ internal abstract class KnownResources
             else resource.Restore(record);
         }
 
-        foreach (var resource in _orphans.Count > 0 ? _all : []) resource.IsNew = resource.MayBeAlias;
+        if (_orphans.Count > 0)
+            foreach (var resource in _all)
+                resource.IsNew = resource.MayBeAlias;
 
         // Without a record, the disk may have been replaced, so any resource may be migrating here.
         if (started.Records.OfType<ExpectedRecord>().SingleOrDefault() is not { } expected)
@@ -206,6 +220,7 @@ internal abstract class KnownResources
         var deleted = _all.Where(each => next.FindResource(each.Definition.Id) < 0)
             .Select(each => (Resource: each, Stays: !StopsWhenDeleted(each) || next.Properties.MaintenanceMode))
             .ToArray();
+        // Keep unmanaged resources unmanaged, also under a new id.
         var unmanaged = new SortedSet<string>(
             from each in previous.Resources
             where !Care.IsManaged[_groupOf[each.Index]]
@@ -220,6 +235,8 @@ internal abstract class KnownResources
             IsUnderMaintenance = Care.IsUnderMaintenance || next.Properties.MaintenanceMode,
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
+
+        // Link each deleted resource to its successor: the renamed resource, or else a new one with the same dependents.
         var created = CreatedBeside(previous.Resources.Select(each => each.Id).Concat(renamed.Values));
         foreach (var (resource, stays) in deleted)
         {
@@ -283,6 +300,7 @@ internal abstract class KnownResources
     private IEnumerable<DefinitionRecord> Records() =>
         All.Where(IsToBeStored).Select(RecordOf).Concat(_released.Values);
 
+    /// <summary>Remembers a deleted resource that is left running.</summary>
     private void Release(DefinitionRecord record)
     {
         if (_released.Count < MaxReleased) _released[record.Resource] = record with { IsManaged = false };
@@ -299,6 +317,7 @@ internal abstract class KnownResources
         resource.Instance, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
         StopsWhenDeleted(resource), resource.IsInDoubt) with { Successor = resource.Successor?.Definition.Id ?? "" };
 
+    /// <summary>Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id, or a new one.</summary>
     private LocalResource Carry(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)
     {
         if (Find(next.Id) is { } known)
@@ -325,7 +344,8 @@ internal abstract class KnownResources
 
     private LocalResource Create(Resource definition, bool isUnprobed)
     {
-        var resource = new LocalResource(definition, Self, _numbers++, isUnprobed, () => Date);
+        var resource = new LocalResource(definition, Self, _numbers, isUnprobed, () => Date);
+        _numbers++;
         _byNumber.Add(resource.Number, resource);
         return resource;
     }

@@ -8,6 +8,9 @@ namespace Ocf.Resources;
 /// One resource on this node: its state, the definition with which it runs, its failures, and the agent call under way,
 /// of which there is at most one.
 /// </summary>
+/// <remarks>
+/// <c>Definition</c> is what the configuration asks for, and <c>Applied</c> is what the instance runs with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
+/// </remarks>
 /// <param name="number">Identifies the resource in timers. It is unique within this incarnation.</param>
 /// <param name="date">Returns the wall-clock time of the current step.</param>
 internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isUnprobed, Func<long> date)
@@ -33,17 +36,25 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     // The last promotable definition, kept while the resource is no longer promotable but may still be promoted.
     private Resource? _lastPromotable;
 
+    // An operator has requested a reload; and the agent has answered that it has no reload action.
     private bool _isReloadWanted;
     private bool _cannotReload;
+
+    // The definition that the reload in progress applies.
     private Resource? _reloadingTo;
 
     // A version that grows with every failure and every cleanup, and the last version sent to FailureMemory.
     private long _failure;
     private long _keptFailure;
 
+    // The coordinator's last request, and one that waits for a monitor to end.
     private (ViewId View, long Id) _lastAction;
     private (NodeId From, RunAction Order)? _deferred;
+
+    // The notification with which the agent was last called.
     private RunAction? _notified;
+
+    // The health concern in the last report.
     private string? _reportedConcern;
 
     /// <summary>
@@ -282,7 +293,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void Succeed(LocalResource previous, Effects? effects = null)
     {
         previous.PassOn(successor: null);
-        (Predecessor, previous.Successor) = (previous, this);
+        Predecessor = previous;
+        previous.Successor = this;
         Token = Math.Max(Token, previous.Token);
         StartToken = previous.StartToken;
         if (effects is null || previous is { FailCount: 0, Ban: ResourceBan.None }) return;
@@ -290,7 +302,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Ban = previous.Ban;
         Reason = previous.Reason;
         Demands = previous.Demands;
-        (Failed, FailedAt) = (previous.Failed, previous.FailedAt);
+        Failed = previous.Failed;
+        FailedAt = previous.FailedAt;
         _failure++;
         ArmExpiry(effects);
     }
@@ -309,7 +322,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         var orphan = Predecessor;
         Predecessor = null;
-        if (orphan is not { CallId: 0, IsOutdated: false } || !State.IsRunning() || orphan.State != State
+        if (orphan is not { CallId: 0, IsOutdated: false }) return false;
+        var runsInSameState = State.IsRunning() && orphan.State == State;
+        if (!runsInSameState
             || !orphan.Applied.HasSameDefinition(Applied) || Renames.Restart(orphan.Applied)) return false;
         orphan.State = ResourceState.Stopped;
         MayBeAlias = false;
@@ -384,8 +399,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         MayRetry = false;
         Generation++;
         if (state is ResourceState.Started or ResourceState.Stopped) _lastPromotable = null;
-        IsFailedPrimary = state == ResourceState.Demoting ? IsFailedPrimary
-            : state == ResourceState.Failed && before != ResourceState.Demoting
+        // A failed primary stays one while it is being demoted.
+        if (state != ResourceState.Demoting)
+            IsFailedPrimary = state == ResourceState.Failed && before != ResourceState.Demoting
                 && (before.HasRole() || _wasFoundPromoted);
         WasRunning = state == ResourceState.Unknown && (before.IsRunning() || WasRunning);
         if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
@@ -531,7 +547,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var precedesStop = State == ResourceState.Failed
             && Notice.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
         var update = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
-        Notice = _notified = update is null ? null : Notice;
+        if (update is null) Notice = null;
+        _notified = Notice;
         return update;
     }
 
@@ -558,7 +575,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public bool TryBeginReload(bool mayApply, out bool isDropped)
     {
         Invariant.That(CallId == 0);
-        var isDue = State.IsRunning() && !IsOrphan && !MustRestart && (_isReloadWanted || (IsOutdated && mayApply));
+        var hasReason = _isReloadWanted || (IsOutdated && mayApply);
+        var isDue = State.IsRunning() && !IsOrphan && !MustRestart && hasReason;
         isDropped = _isReloadWanted && !isDue;
         _isReloadWanted &= MayBeFoundRunning;
         if (isDue && IsOutdated)
@@ -577,7 +595,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         Invariant.That(CallId == 0);
         _failure++;
-        (Reason, Failed, FailedAt) = (reason, failed, date());
+        Reason = reason;
+        Failed = failed;
+        FailedAt = date();
         Invariant.That(Reason != ""); // An empty reason means no failure.
         if (ban > Ban) Ban = ban;
     }
@@ -606,8 +626,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Ban = recalled.Ban;
         Reason = recalled.Reason;
         Demands = recalled.Demands;
-        (Failed, FailedAt) = (recalled.Failed, recalled.At);
-        _keptFailure = ++_failure;
+        Failed = recalled.Failed;
+        FailedAt = recalled.At;
+        _failure++;
+        _keptFailure = _failure;
         ArmExpiry(effects);
     }
 
@@ -630,13 +652,12 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// </summary>
     public void CleanUp()
     {
-        _mayHaveRun &= !(IsOutdated && IsStuckOnDefinition);
+        if (IsOutdated && IsStuckOnDefinition) _mayHaveRun = false;
         Forgive();
     }
 
     /// <summary>
-    /// Notes that the status was reported, and has the failures that last until a cleanup stored for the next
-    /// incarnation.
+    /// Records that the status was reported. If the failures have changed, it sends them to <see cref="FailureMemory"/> for the next incarnation, with any recovery that lasts until a cleanup.
     /// </summary>
     public void NoteReported(Effects effects)
     {

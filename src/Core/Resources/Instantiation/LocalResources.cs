@@ -11,9 +11,14 @@ namespace Ocf.Resources;
 internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
     : KnownResources(configuration, self)
 {
+    // The devices that have cut this node's storage.
     private IReadOnlyList<FencingDevice> _cutBy = [];
     private ulong _settings = SettingList.Of(configuration).Hash;
+
+    // The number of the last operator's request that was applied in this view.
     private ulong _heard;
+
+    // The statuses in the last part of a full report. A message holds this array, so it is never modified.
     private NamedStatus[] _reported = [];
 
     // The configuration has changed. No action is accepted and nothing is reported until Resume, or the next view.
@@ -23,8 +28,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private long _weight;
     private AdmissionChanged _admission = AdmissionChanged.Admitted;
 
-    // The members that got a full report since the last change. One that applied the next change first waits for
-    // another.
+    // The members that got a full report since the last configuration change. They get another after the next change, because a member that applied that change before this node waits for it.
     private NodeSet _reportedTo;
 
     /// <summary>Null until the first view of this incarnation.</summary>
@@ -237,6 +241,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         return true;
     }
 
+    /// <summary>Changes a resource's state, stores what must survive a crash, and reports the change.</summary>
     public void Enter(LocalResource resource, ResourceState state, Effects effects)
     {
         Invariant.That(resource.State != state);
@@ -274,15 +279,21 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(Stopping >= 0);
     }
 
+    /// <summary>In a cluster with a witness, reports the total weight of the groups that run here whenever it changes.</summary>
     private void ReportWeight(Effects effects)
     {
         if (Configuration.Quorum.Witness is null) return;
         var weight = 0L;
         foreach (var group in Configuration.Groups)
-            if (this[group.Members[0].Index].State is var state && state.IsRunning())
-                weight += ServiceWeight.Of(group, state == ResourceState.Promoted);
+        {
+            var state = this[group.Members[0].Index].State;
+            if (state.IsRunning()) weight += ServiceWeight.Of(group, state == ResourceState.Promoted);
+        }
+
         weight = Math.Min(weight, ServicesWeighed.MaxWeight);
-        if (weight != _weight) effects.Raise(new ServicesWeighed(_weight = weight));
+        if (weight == _weight) return;
+        _weight = weight;
+        effects.Raise(new ServicesWeighed(weight));
     }
 
     private ExpectedRecord Expected() => new(
@@ -342,14 +353,18 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private ResourceStatus StatusOf(LocalResource resource, ViewId view)
     {
         var status = resource.StatusIn(view, IsManaged(resource), MayEndWithOrphan(resource));
-        if (status.State == ResourceState.Stopped && StateWithOrphan(resource) is var state && state.IsRunning())
-            status = status with { State = state, IsOutdated = true };
+        if (status.State == ResourceState.Stopped)
+        {
+            var state = StateWithOrphan(resource);
+            if (state.IsRunning()) status = status with { State = state, IsOutdated = true };
+        }
         if (status.IsDegraded && resource.Health is { IsUnmonitored: true })
             status = status with { IsUnmonitored = true };
         if (OverdueScores.Contains(resource.Definition.Id)) status = status with { HasOverdueScore = true };
         if (!IsAdmitted(resource)
             && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })
         {
+            // An obstacle bans the resource here. Without one, admission is imminent, and "unknown" makes planning wait.
             if (_admission.Obstacle != "") return status with { Ban = ResourceBan.Here, Reason = _admission.Obstacle };
             if (_hasQuorum) return status with { State = ResourceState.Unknown };
         }
@@ -406,7 +421,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
                 statuses[i] = status;
             }
 
-            effects.Send(to, new NodeReport(View.Id, first, _reported = statuses, _settings, orphans));
+            _reported = statuses;
+            effects.Send(to, new NodeReport(View.Id, first, statuses, _settings, orphans));
             first += statuses.Length;
         }
         while (first < Count);

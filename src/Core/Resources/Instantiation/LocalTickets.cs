@@ -9,13 +9,15 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class LocalTickets(KnownResources resources)
 {
-    // Resource numbers. A failed instance stays in the set until it is seen unpromoted or stopped.
+    // The numbers of the resources that may be promoted. A failed instance stays in the set until it is seen unpromoted or stopped.
     private readonly SortedSet<int> _mayBePromoted = [];
 
     // By resource number: the generation for which another probe has been scheduled.
     private readonly SortedDictionary<int, long> _reprobed = [];
     private IReadOnlyList<TicketLease> _leases = [];
     private TicketBinding[] _bindings = [.. TicketBinding.Of(resources.Configuration)];
+
+    // The tickets in the last TicketsIdle event.
     private string[] _idle = [];
     private string[] _running = [];
     private string[] _stopped = [];
@@ -42,12 +44,16 @@ internal sealed class LocalTickets(KnownResources resources)
         .. TicketBinding.Of(resources.Configuration),
     ];
 
+    /// <summary>Whether this node holds a valid lease for every ticket that the action on the resource needs.</summary>
     public bool Allow(LocalResource resource, AgentAction action)
     {
         foreach (var binding in _bindings)
-            if (binding.Resource.Id == resource.Definition.Id
-                && (action == AgentAction.Promote || !binding.IsPromotedOnly)
-                && !(LeaseOf(binding) is { State: LeaseState.Held } lease && Now < lease.Until)) return false;
+        {
+            if (binding.Resource.Id != resource.Definition.Id) continue;
+            if (binding.IsPromotedOnly && action != AgentAction.Promote) continue;
+            var isHeld = LeaseOf(binding) is { State: LeaseState.Held } lease && Now < lease.Until;
+            if (!isHeld) return false;
+        }
         return true;
     }
 
@@ -61,6 +67,7 @@ internal sealed class LocalTickets(KnownResources resources)
                 yield return (resource, binding.IsPromotedOnly);
     }
 
+    /// <summary>Tracks which resources may be promoted, and reports changes in the use of the tickets.</summary>
     public void AfterStep(bool isLeaving, Effects effects)
     {
         foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(Find).OfType<LocalResource>())

@@ -12,6 +12,7 @@ internal static class MonitorResults
     {
         Invariant.That(resource.State.IsRunning() && resource.Health is not null);
         var health = resource.Health;
+        // The generation changes with the state. If it stays the same, the monitor is scheduled again.
         var generation = resource.Generation;
         var isRunning = AgentVerdict.IsRunning(reply);
         if (isRunning && resource.RoleIn(reply) != resource.State)

@@ -17,7 +17,8 @@ internal sealed class OrderIntake(
         // Ignore a request from a previous coordinator, or from a node that is not the coordinator.
         if (!resources.IsFromCoordinator(from, action.View) || !resources.IsInForce(action)) return;
         if (resources.Find(action.Resource) is not { } resource) return;
-        if (resource.ActionView == action.View && action.ActionId <= resource.LastActionIn(action.View))
+        var isDuplicate = resource.ActionView == action.View && action.ActionId <= resource.LastActionIn(action.View);
+        if (isDuplicate)
         {
             resources.Report(resource, effects);
             return;

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>An instance of a resource that has been deleted. It is reported as stopped when it is gone.</summary>
-/// <param name="Fences">A failed stop has the node fenced.</param>
+/// <param name="Fences">Whether the node is to be fenced if the stop fails.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record OrphanStatus(
     [Max(WireBounds.Id)] string Resource,

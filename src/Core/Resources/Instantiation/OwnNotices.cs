@@ -16,7 +16,7 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     private PeerNews _update;
     private Instant? _since;
 
-    /// <summary>The action is announced, or being announced.</summary>
+    /// <summary>Whether the notification before the action has begun.</summary>
     public bool IsAnnounced { get; private set; }
 
     /// <summary>
@@ -34,7 +34,7 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
         IsUrgent = isUrgent;
     }
 
-    /// <summary>Returns the timeout of the notification that begins now.</summary>
+    /// <summary>Records that a notification begins now, and returns its timeout.</summary>
     public TimeSpan Notify(Resource resource, Instant now, bool isBefore)
     {
         _update = _update with { IsBefore = isBefore };
@@ -44,7 +44,7 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     }
 
     /// <summary>
-    /// Returns what the notifications have left of the timeout for the action that begins now: at least half.
+    /// Returns the timeout for the action that begins now. For an urgent action, the time spent on notifications is subtracted, but at most half of the timeout.
     /// </summary>
     public TimeSpan Remaining(TimeSpan timeout, Instant now)
     {

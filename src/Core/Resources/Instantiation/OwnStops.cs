@@ -42,6 +42,7 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
 
     private void Advance((LocalResource Resource, bool IsPromotedOnly)[] expired, Effects effects)
     {
+        // The plan identifies resources by their index in this array: the configured ones first, and then the orphans.
         LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
         var order = StopOrder.Of(resources.Configuration);
         var previous = PreviousEdges().ToLookup(each => each.Then.Index);
@@ -55,9 +56,11 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
 
         var ready = plan.Ready();
         foreach (var (index, _) in ready)
-            if ((plan.IsUrgent(index) || resources.Stopping < AtOnce)
-                && all[index] is { State: not ResourceState.StopFailed } or { MayRetry: true })
-                calls.StepDown(all[index], effects, plan.IsUrgent(index));
+        {
+            var hasRoom = plan.IsUrgent(index) || resources.Stopping < AtOnce;
+            var mayTry = all[index].State != ResourceState.StopFailed || all[index].MayRetry;
+            if (hasRoom && mayTry) calls.StepDown(all[index], effects, plan.IsUrgent(index));
+        }
 
         for (var i = 0; i < all.Length && expired.Length > 0; i++)
         {
@@ -98,11 +101,13 @@ internal sealed class OwnStops(LocalResources resources, AgentCalls calls, Stand
             select index;
     }
 
-    private StopSubject SubjectOf(LocalResource resource) => new(
-        resource.IsGone ? ResourceState.Stopped : resource.State,
-        resource.State.HasRole() || resource.IsFailedPrimary
-            || resource is { State: ResourceState.Unknown, Instance.IsPromotable: true },
-        resources.IsManaged(resource),
-        resource is { State: ResourceState.StopFailed }
-            or { State: ResourceState.Unknown, CallId: 0, Failed: not null });
+    private StopSubject SubjectOf(LocalResource resource)
+    {
+        var state = resource.IsGone ? ResourceState.Stopped : resource.State;
+        var mayBePromoted = resource.State.HasRole() || resource.IsFailedPrimary
+            || resource is { State: ResourceState.Unknown, Instance.IsPromotable: true };
+        var isStuck = resource is { State: ResourceState.StopFailed }
+            or { State: ResourceState.Unknown, CallId: 0, Failed: not null };
+        return new StopSubject(state, mayBePromoted, resources.IsManaged(resource), isStuck);
+    }
 }

@@ -27,7 +27,8 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     /// <summary>Called whenever the agent of the resource may have become free.</summary>
     public void Advance(LocalResource resource, Effects effects)
     {
-        if (ApplyDefinition(resource, effects)) calls.Probe(resource, effects);
+        var needsProbe = ApplyDefinition(resource, effects);
+        if (needsProbe) calls.Probe(resource, effects);
         if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsGone: false } successor)
             calls.Probe(successor, effects);
         Reload(resource, effects);
@@ -76,9 +77,11 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
             var regained = (resource.LeftAloneOn ?? LeftAloneOn(resource, last)) - now;
             resource.LeftAloneOn = now;
             // On a node that stayed managed, running resources were monitored, so only stopped ones need a probe.
-            var isDue = regained.Contains(resources.Self)
-                || (regained.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped)
-                || (last.IsUnderMaintenance && !resources.Care.IsUnderMaintenance && now.Contains(resources.Self));
+            var isRegainedElsewhere =
+                regained.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped;
+            var hasLeftMaintenanceUnmanaged =
+                last.IsUnderMaintenance && !resources.Care.IsUnderMaintenance && now.Contains(resources.Self);
+            var isDue = regained.Contains(resources.Self) || isRegainedElsewhere || hasLeftMaintenanceUnmanaged;
             if (!isDue || resource.State.IsChanging()) continue;
             Doubt(resource, effects);
             isAnyDue = true;
@@ -172,16 +175,19 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     private void Doubt(LocalResource resource, Effects effects)
     {
         resource.Doubt();
-        if (!ApplyDefinition(resource, effects)) resources.Report(resource, effects);
+        var needsProbe = ApplyDefinition(resource, effects);
+        if (!needsProbe) resources.Report(resource, effects);
     }
 
     /// <summary>The nodes on which an operator is free to start and stop the resource by hand.</summary>
-    private NodeSet LeftAloneOn(LocalResource resource, CareChanged care) =>
-        (care.IsUnderMaintenance
-            && (!care.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode))
-        || (!resource.IsOrphan && !care.IsManaged[resources.GroupOf(resource.Definition.Index).Index])
-            ? resources.Configuration.AllNodes
-            : care.Maintenance;
+    private NodeSet LeftAloneOn(LocalResource resource, CareChanged care)
+    {
+        var isClusterMaintenance = care.IsUnderMaintenance
+            && (!care.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode);
+        if (isClusterMaintenance) return resources.Configuration.AllNodes;
+        var isUnmanaged = !resource.IsOrphan && !care.IsManaged[resources.GroupOf(resource.Definition.Index).Index];
+        return isUnmanaged ? resources.Configuration.AllNodes : care.Maintenance;
+    }
 
     private void Reload(LocalResource resource, Effects effects)
     {

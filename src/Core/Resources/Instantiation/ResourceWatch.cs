@@ -18,6 +18,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
 
     private ResourceTraces? _traces;
     private ulong _lastInstance;
+
+    // The monotonic time at startup, and the wall-clock time then, in seconds since 1970 (zero if unknown).
     private (Instant Now, long Date) _started;
 
     private ResourceTraces Traces => _traces ??= new ResourceTraces();
@@ -46,8 +48,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 OnProcessEnded(input.Now, resource, ended, effects);
                 break;
             case ReportHealth report:
-                var instance = NameInstance(report.Resource);
-                effects.Answer(report.Call, new HealthNoted(OnReport(input.Now, report, effects), instance));
+                OnReportHealth(input.Now, report, effects);
                 break;
             case TraceResource trace when resources.Find(trace.Resource) is { } resource:
                 Traces.Report(resource.Number, trace, effects);
@@ -61,6 +62,13 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         }
     }
 
+    private void OnReportHealth(Instant now, ReportHealth report, Effects effects)
+    {
+        var instance = NameInstance(report.Resource);
+        var outcome = OnReport(now, report, effects);
+        effects.Answer(report.Call, new HealthNoted(outcome, instance));
+    }
+
     /// <summary>Records an agent's reply in the resource's trace, before the reply changes the state.</summary>
     public void Trace(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
@@ -71,7 +79,9 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         var isHealthy = hasSucceeded || (isMonitor && (AgentVerdict.IsRunning(reply) || mayBeAbsent));
         var isDeclined = resource is { CallAction: AgentAction.Reload, IsOutdated: true }
             && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
-        if (resource.IsOrphan || isDeclined || (isHealthy && _traces is not { IsFollowed: true })) return;
+        if (resource.IsOrphan || isDeclined) return;
+        // Healthy results are traced only while a client follows a trace.
+        if (isHealthy && _traces is not { IsFollowed: true }) return;
         var text = hasSucceeded
             ? $"{resource.CallAction.Word()} succeeded"
             : AgentVerdict.Describe(resource.CallAction, reply);
@@ -108,7 +118,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         Invariant.That(isStopped ? resource.State == ResourceState.Stopped : resource.State.IsRunning());
         // Skip the monitor, because migration, leaving and unfencing rely on a stopped resource having no call in
         // progress.
-        if (isStopped && (resource.MayBeForgotten || resources.IsLeaving || resources.Storage == StorageAccess.Cut))
+        var mustStayIdle = resource.MayBeForgotten || resources.IsLeaving || resources.Storage == StorageAccess.Cut;
+        if (isStopped && mustStayIdle)
         {
             resource.Monitors.Repeat(effects);
             return;
@@ -158,8 +169,11 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     /// Returns a number that identifies the running instance. The fencing token cannot serve, because it is unknown for
     /// an instance that a probe found running.
     /// </summary>
-    private ulong NameInstance(string resource) =>
-        resources.Find(resource)?.Health is { } health ? health.Number ??= ++_lastInstance : 0;
+    private ulong NameInstance(string resource)
+    {
+        if (resources.Find(resource)?.Health is not { } health) return 0;
+        return health.Number ??= ++_lastInstance;
+    }
 
     private HealthOutcome OnReport(Instant now, ReportHealth report, Effects effects)
     {

@@ -16,12 +16,14 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool _mayRejoin = true;
     private bool _startsAgain;
     private bool _awaitsWitness;
+
+    // Whether EverythingStopped, StorageUnused and StoodDownIdle have been raised.
     private bool _reportedStopped;
     private bool _reportedUnused;
     private bool _reportedIdle;
     private bool _checksLeftovers;
 
-    /// <summary>How long a node may be without the others before it stops its resources for that.</summary>
+    /// <summary>How long a starting or restarting node may be without the others before it stops its resources.</summary>
     public TimeSpan Timeout
     {
         get
@@ -50,22 +52,26 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// node that is about to restart with another configuration, because the others may apply it first and keep the
     /// node out until then.
     /// </summary>
-    private bool StopsAlone => StopsEverything
-        || (resources.View is not null && !resources.IsQuorate && !_mayRejoin && !_startsAgain && !_awaitsWitness);
+    private bool StopsAlone => StopsEverything || (LacksQuorum && !MayGetQuorumSoon);
 
+    private bool LacksQuorum => resources.View is not null && !resources.IsQuorate;
+
+    private bool MayGetQuorumSoon => _mayRejoin || _startsAgain || _awaitsWitness;
+
+    /// <summary>Whether this node stops the groups that have no <c>quorum-scope</c>.</summary>
     private bool StopsUnscoped => StopsEverything
         || (StopsAlone && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
 
     private bool IsFenced => resources.Storage == StorageAccess.Cut;
 
-    /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
+    /// <summary>Whether this node stops its orphans itself. That includes earlier protocol levels, whose coordinator knows no orphans.</summary>
     private bool StopsOrphans => StopsUnscoped || IsFenced || resources.View is { Level: < FeatureLevel.Definitions };
 
     public void OnQuorumDecided(QuorumDecided decided)
     {
         Invariant.That(resources.View is not null);
         _awaitsWitness = decided.IsPending;
-        _mayRejoin &= !resources.IsQuorate;
+        if (resources.IsQuorate) _mayRejoin = false;
         if (StopsAlone) RetryFailedStops();
     }
 
@@ -128,10 +134,13 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     {
         Invariant.That(IsFenced && _checksLeftovers);
         foreach (var resource in resources.All)
-            if (resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false }
-                && resource.Definition is { RequiresUnfencing: true, Index: var index }
-                && resources.IsWatched(index) && !resources.IsManaged(resource))
+        {
+            var isFailedAndIdle =
+                resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false };
+            if (!isFailedAndIdle || !resource.Definition.RequiresUnfencing) continue;
+            if (resources.IsWatched(resource.Definition.Index) && !resources.IsManaged(resource))
                 calls.CheckAgain(resource, effects);
+        }
         ArmLeftoverCheck(effects);
     }
 

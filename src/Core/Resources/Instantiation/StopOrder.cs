@@ -58,6 +58,7 @@ internal sealed class StopOrder
         var earlier = order.FirstAction;
         var later = order.ThenAction;
         var isMandatory = order is { Kind: OrderKind.Mandatory, Symmetrical: true };
+        // An order between stops applies as written. A symmetrical order between starts applies in reverse.
         foreach (var first in order.Firsts)
             if (Ends(earlier) && Ends(later))
                 yield return new(StepOf(first, member: 0, earlier), StepOf(order.Then, member: ^1, later), isMandatory);

@@ -13,6 +13,7 @@ internal readonly record struct StopSubject(ResourceState State, bool HasRole, b
 /// <param name="before">The edges that lead to a step.</param>
 internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<StopStep, IEnumerable<StopEdge>> before)
 {
+    // By step index, with two steps for each resource: whether the step is required, and the cached result of WaitOf.
     private readonly Urgency[] _due = new Urgency[2 * count];
     private readonly Wait?[] _waits = new Wait?[2 * count];
 
@@ -23,6 +24,7 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         Urgent,
     }
 
+    /// <summary>What a step waits for: nothing, only steps that are stuck, or a step that can still finish.</summary>
     private enum Wait : byte
     {
         None,
@@ -43,6 +45,7 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         var urgency = isUrgent ? Urgency.Urgent : Urgency.Normal;
         if (_due[step.Index] >= urgency || !(now.IsManaged || isUrgent)) return;
         _due[step.Index] = urgency;
+        // A stop requires a demotion first.
         // Only a stop proves that a failed instance has given up its role.
         var hasFailed = now.State is ResourceState.Failed or ResourceState.StopFailed;
         if (!step.IsDemotion || hasFailed) Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
@@ -58,9 +61,12 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         var ready = new List<StopStep>();
         for (var i = 0; i < count; i++)
         {
+            // Every planned stop implies a planned demotion, so checking the demotion covers both.
             if (_due[2 * i + 1] == Urgency.None) continue;
             var step = new StopStep(i, subject(i).HasRole);
-            if (IsOpen(step) && WaitOf(step) <= (IsUrgent(i) ? Wait.ForFailed : Wait.None)) ready.Add(step);
+            // An urgent step does not wait for steps that are stuck.
+            var toleratedWait = IsUrgent(i) ? Wait.ForFailed : Wait.None;
+            if (IsOpen(step) && WaitOf(step) <= toleratedWait) ready.Add(step);
         }
 
         return ready;
@@ -77,7 +83,8 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
     private Wait WaitOf(StopStep step, SortedSet<int>? path = null)
     {
         if (_waits[step.Index] is { } known) return known;
-        (path ??= []).Add(step.Index);
+        path ??= [];
+        path.Add(step.Index);
         var wait = Wait.None;
         var edges = step.IsDemotion
             ? before(step)
@@ -85,7 +92,8 @@ internal sealed class StopPlan(int count, Func<int, StopSubject> subject, Func<S
         foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
         {
             var caused = WaitOf(first, path);
-            if (IsOpen(first) && (caused == Wait.None || (caused == Wait.ForFailed && IsUrgent(first.Resource))))
+            var mayFirstBegin = caused == Wait.None || (caused == Wait.ForFailed && IsUrgent(first.Resource));
+            if (IsOpen(first) && mayFirstBegin)
                 caused = subject(first.Resource).IsStuck ? Wait.ForFailed : Wait.ForProgress;
             if (caused > wait && (isMandatory || caused == Wait.ForProgress)) wait = caused;
         }

@@ -14,6 +14,7 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
     /// </summary>
     public static bool EndsWithDaemon(bool isLeaving, bool isManaged) => isLeaving && !isManaged;
 
+    /// <summary>Returns the bindings of all arbitrated tickets. A constraint on a group's member also binds the members after it.</summary>
     public static IEnumerable<TicketBinding> Of(ClusterConfiguration cluster) =>
         from each in cluster.Tickets
         where cluster.FindArbitrated(each.Ticket) is not null
@@ -28,8 +29,10 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
         var seen = new SortedSet<int> { resource.Index };
         for (var i = 0; i < found.Count; i++)
             foreach (var id in Dependencies.Of(found[i], cluster).Dependents)
-                if (cluster.FindResource(id) is var index && seen.Add(index))
-                    found.Add(cluster.Resources[index]);
+            {
+                var index = cluster.FindResource(id);
+                if (seen.Add(index)) found.Add(cluster.Resources[index]);
+            }
         return found;
     }
 }

@@ -64,5 +64,5 @@ internal sealed record TicketUsesChanged(IReadOnlyList<TicketUse> Uses) : Event;
 /// <param name="Tickets">The tickets whose resources stop when the quorum ends.</param>
 internal sealed record SiteClosing(ViewId View, IReadOnlyList<string> Tickets) : Event;
 
-/// <summary>The tickets are released, or have to expire.</summary>
+/// <summary>The answer to <see cref="SiteClosing"/>: the tickets have been released, or are left to expire.</summary>
 internal sealed record SiteClosed(ViewId View) : Event;

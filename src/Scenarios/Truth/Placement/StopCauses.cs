@@ -21,7 +21,11 @@ internal sealed class StopCauses(IServiceTruth truth)
     private readonly SortedDictionary<string, long> _setAt = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _changedAt = [];
     private readonly Dictionary<string, long> _revokedAt = [];
+
+    // The arbitrated tickets whose lease some node has ever held.
     private readonly HashSet<string> _leased = [];
+
+    // The tickets that are revoked now.
     private readonly HashSet<string> _revoked = [];
     private readonly RecentNodes _stuck = new(truth.Exemptions.Settling);
 
@@ -47,6 +51,7 @@ internal sealed class StopCauses(IServiceTruth truth)
     {
         Nodes.Check();
         foreach (var group in _groups) group.Check(Nodes);
+        // The nodes with power on which a failed stop may have left a resource running.
         var stuck = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
             for (var i = 0; i < truth.ResourceCount && truth.HasFailedStop(node); i++)
@@ -140,16 +145,21 @@ internal sealed class StopCauses(IServiceTruth truth)
     private void Apply(AttributesChanged changed)
     {
         ChangedAt = truth.Now;
-        // A removal within a snapshot shows only as a missing name.
+        // A complete snapshot of the attributes shows a removal only as a missing name, so all count as set now.
         foreach (var name in changed.IsWhole ? _setAt.Keys.ToArray() : []) _setAt[name] = truth.Now;
         foreach (var (name, value) in changed.Changes)
             if (name != AttributeName.Ticket(name.Owner)) _setAt[name.Name] = truth.Now;
             else Note(name.Owner, isRevoked: value != AttributeName.Granted);
         if (changed is not { IsWhole: true, IsCurrent: true }) return;
+
+        // A ticket that the current snapshot lacks counts as revoked, if its group may have run somewhere.
         foreach (var ticket in truth.Cluster.Tickets.Where(each => truth.Cluster.FindArbitrated(each.Ticket) is null))
-            if (AttributeName.Ticket(ticket.Ticket) is var name && changed.Changes.All(each => each.Name != name)
-                && !_groups[truth.Cluster.FindGroupWith(ticket.Resource)].Places.IsEmpty)
+        {
+            var name = AttributeName.Ticket(ticket.Ticket);
+            var isMissing = changed.Changes.All(each => each.Name != name);
+            if (isMissing && !_groups[truth.Cluster.FindGroupWith(ticket.Resource)].Places.IsEmpty)
                 Note(ticket.Ticket, isRevoked: true);
+        }
     }
 
     private void Apply(TicketLeasesChanged changed)
@@ -170,7 +180,8 @@ internal sealed class StopCauses(IServiceTruth truth)
 
     private void Note(string ticket, bool isRevoked)
     {
-        ChangedAt = _changedAt[ticket] = truth.Now;
+        _changedAt[ticket] = truth.Now;
+        ChangedAt = truth.Now;
         if (isRevoked) _revokedAt[ticket] = truth.Now;
         if (isRevoked) _revoked.Add(ticket);
         else _revoked.Remove(ticket);
@@ -185,9 +196,13 @@ internal sealed class StopCauses(IServiceTruth truth)
     /// Returns whether the resource has failed on the node recently or in its current incarnation. The cluster may be
     /// unable to react until another node returns.
     /// </summary>
-    private bool HasFailed(Resource resource, NodeId node) => truth.Resource(resource.Index) is var known
-        && known.FailedOn.Contains(node) && (known.HasFailedIn(node, truth.LifeOf(node))
-            || _groups[truth.Cluster.FindGroupWith(resource.Id)].FailedOn.Contains(node));
+    private bool HasFailed(Resource resource, NodeId node)
+    {
+        var state = truth.Resource(resource.Index);
+        if (!state.FailedOn.Contains(node)) return false;
+        return state.HasFailedIn(node, truth.LifeOf(node))
+            || _groups[truth.Cluster.FindGroupWith(resource.Id)].FailedOn.Contains(node);
+    }
 
     /// <summary>
     /// Returns whether the group's placement depends on a date rule or an attribute that has recently changed.

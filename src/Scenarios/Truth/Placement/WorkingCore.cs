@@ -11,12 +11,20 @@ internal sealed class WorkingCore(ITruth truth)
     /// <summary>Why some nodes should have quorum, the weakest reason first.</summary>
     private enum Claim
     {
+        /// <summary>The nodes need not have quorum.</summary>
         None,
+
+        /// <summary>The nodes have a majority of the votes.</summary>
         Votes,
+
+        /// <summary>The cluster's quorum rules make the nodes the winners.</summary>
         Rule,
+
+        /// <summary>The cluster has quorum rules, and the nodes already share a view with quorum.</summary>
         Quorate,
     }
 
+    /// <summary>Predicts which nodes the quorum rules favour. Null with <c>two-node</c>, or if only the majority counts.</summary>
     private DueWinners? Winners => truth.Cluster.Quorum.TwoNode ? null : truth.Exemptions.Quorums.Winners;
 
     /// <summary>
@@ -46,9 +54,10 @@ internal sealed class WorkingCore(ITruth truth)
                 if (other != node && truth.AreInContact(node, other))
                     group += other;
             if (!IsClique(group) || ClaimOf(group) == Claim.None) continue;
-            // A quorum rule must choose between two disjoint sides, so keep a core: it is reported if neither side
-            // wins.
-            if (!core.IsEmpty && core != group && (Winners is null || core.Overlaps(group))) return NodeSet.Empty;
+            // Two different candidates make the core ambiguous, unless they are disjoint and a quorum rule must choose
+            // between them. One of them is then returned, so that a run in which neither side wins is reported.
+            var isSecondCandidate = !core.IsEmpty && core != group;
+            if (isSecondCandidate && (Winners is null || core.Overlaps(group))) return NodeSet.Empty;
             if (ClaimOf(group) > ClaimOf(core)) core = group;
         }
 
@@ -70,6 +79,7 @@ internal sealed class WorkingCore(ITruth truth)
         degraded = NodeSet.Empty;
         foreach (var outsider in truth.Cluster.AllNodes - truth.RemovedNodes - core)
         {
+            // The members of the core to which the outsider is neither well connected nor disconnected.
             var hampered = NodeSet.Empty;
             foreach (var node in core - truth.RemoteNodes)
                 if (truth.IsUp(outsider) && !truth.AreCutForGood(outsider, node)
@@ -90,20 +100,25 @@ internal sealed class WorkingCore(ITruth truth)
     public bool MissesClearMajority()
     {
         NodeId[] up = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
-        return up.All(node => truth.IsWell(node) && up.All(other => other == node || IsClear(node, other)))
-            && up.Any(node => HasMostVotes(
-                up.Aggregate(NodeSet.Of(node), (group, other) => IsClique(group + other) ? group + other : group)))
+        var isUnambiguous =
+            up.All(node => truth.IsWell(node) && up.All(other => other == node || IsClear(node, other)));
+        return isUnambiguous
+            && up.Any(node => HasMostVotes(GrowClique(node)))
             && !up.Any(node => truth.ViewOf(node) is { } view && HasMostVotes(view.Nodes));
+
+        NodeSet GrowClique(NodeId first) =>
+            up.Aggregate(NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
 
         bool IsClear(NodeId one, NodeId other) => truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
     }
 
-    private Claim ClaimOf(NodeSet group) =>
-        group.IsEmpty ? Claim.None
-        : Winners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group) ? Claim.Quorate
-        : Winners?.Include(group) == true ? Claim.Rule
-        : HasMostVotes(group) ? Claim.Votes
-        : Claim.None;
+    private Claim ClaimOf(NodeSet group)
+    {
+        if (group.IsEmpty) return Claim.None;
+        if (Winners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group)) return Claim.Quorate;
+        if (Winners?.Include(group) == true) return Claim.Rule;
+        return HasMostVotes(group) ? Claim.Votes : Claim.None;
+    }
 
     private bool IsClique(NodeSet group)
     {
@@ -114,6 +129,7 @@ internal sealed class WorkingCore(ITruth truth)
         return true;
     }
 
+    /// <summary>Returns whether the nodes have a majority of the votes. With <c>two-node</c>, one node is enough if the other is off, or if it has quorum already.</summary>
     public bool HasMostVotes(NodeSet group)
     {
         group -= truth.RemoteNodes;

@@ -35,7 +35,7 @@ internal static class AgentScopes
     /// (a-node-remembers-that-a-silent-agent-unfences).
     /// </summary>
     /// <param name="isReported">
-    /// See <see cref="UnfencingLearned"/>. It overrules the agent, or the node would restart in a loop.
+    /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's meta-data, or the node would restart in a loop.
     /// </param>
     public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isReported) =>
         isReported || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown))
@@ -83,6 +83,7 @@ internal static class AgentScopes
     {
         if (!level.Devices.Any(device => device.IsHeuristic || device.Origin == ScopeOrigin.MetaData)) return null;
         var switches = level.Switches;
+        // A resource is at risk if it must not run everywhere at once, and no switch of the level cuts it off.
         var exposed = cluster.Resources.FirstOrDefault(each =>
             (each.MaxActive < cluster.AllNodes.Count || each.IsPromotable) && !switches.Any(at => at.Covers(each)));
         return exposed is null

@@ -30,13 +30,20 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// Whether the node keeps running after <c>off</c>, whatever <c>cuts</c> says. Two cloud agents are listed by name,
     /// because they do not declare this.
     /// </summary>
-    public bool IsFabric => abilities.Unfences || FencingScopes.Of(device.Agent) != FencingScope.Power
-        || device.Origin == ScopeOrigin.MetaData || device.Agent == "fence_aws_vpc_net"
-        || (device.Agent == "fence_azure_arm" && _parameters["network_fencing"] is not null);
+    public bool IsFabric
+    {
+        get
+        {
+            if (abilities.Unfences || FencingScopes.Of(device.Agent) != FencingScope.Power) return true;
+            if (device.Origin == ScopeOrigin.MetaData || device.Agent == "fence_aws_vpc_net") return true;
+            return device.Agent == "fence_azure_arm" && _parameters["network_fencing"] is not null;
+        }
+    }
 
-    /// <summary>Asks whether the device is there.</summary>
+    /// <summary>The step that checks whether the device responds.</summary>
     public FenceStep Monitor => new(
-        _parameters.WordFor("monitor") ?? Probes.FirstOrDefault(abilities.SupportsAction) ?? "metadata", !HasStatus);
+        _parameters.WordFor("monitor") ?? Probes.FirstOrDefault(abilities.SupportsAction) ?? "metadata",
+        IsStateless: !HasStatus);
 
     /// <summary>
     /// Whether the agent can report the state of a plug. The success of another query, such as <c>monitor</c>, does not
@@ -52,8 +59,10 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// Whether the agent's own <c>reboot</c> must be used instead of off and then on. For example, the <c>off</c> of
     /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the slot.
     /// </summary>
-    private bool NeedsOwnReboot => abilities.SupportsAction("reboot") && !IsFabric
-        && (!HasOn || ((abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff"));
+    private bool NeedsOwnReboot => abilities.SupportsAction("reboot") && !IsFabric && (!HasOn || RebootsByCycling);
+
+    private bool RebootsByCycling =>
+        (abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff";
 
     public FenceStep StepFor(PowerCall call) => call.Action switch
     {
@@ -99,23 +108,27 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             yield return new(name, mapped ?? node);
     }
 
+    /// <summary>Returns the step that fences a node: the device's off action, or its own reboot where that is needed.</summary>
     /// <param name="sharesLevel">See <see cref="PowerCall.SharesLevel"/>.</param>
     public FenceStep OffStep(bool sharesLevel)
     {
         if (device.IsHeuristic && !sharesLevel)
             return new FenceStep("off", Refusal: "a heuristic fences no node; add a device that does to its level");
-        var off = _parameters.WordFor("off")
-            ?? (abilities.SupportsAction("off") || !abilities.SupportsAction("reboot") ? "off" : "reboot");
+        var canOnlyReboot = !abilities.SupportsAction("off") && abilities.SupportsAction("reboot");
+        var off = _parameters.WordFor("off") ?? (canOnlyReboot ? "reboot" : "off");
         // Two power supplies that each reboot by themselves may never be off at the same time.
         if (off == "reboot" && sharesLevel)
             return new FenceStep(off, Refusal: "it reboots instead of switching off; give it a level of its own");
-        var reboot = device.Reboots ? _parameters.WordFor("reboot") ?? (NeedsOwnReboot ? "reboot" : null) : null;
+        // The agent's action for a reboot. Null if the cluster switches the node off and on itself, or leaves it off.
+        string? reboot = null;
+        if (device.Reboots) reboot = _parameters.WordFor("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
         var staysOff = reboot == "off" || reboot == off;
         var action = reboot is null || staysOff || sharesLevel ? off : reboot;
-        if (action == off && off != "reboot") return new FenceStep(off, !HasStatus, staysOff || IsFabric || !HasOn);
-        // A reboot of a path would reconnect the node.
+        if (action == off && off != "reboot")
+            return new FenceStep(off, IsStateless: !HasStatus, ForbidsOn: staysOff || IsFabric || !HasOn);
+        // Rebooting a storage or network path would reconnect the node, so such a path is only switched off.
         return IsFabric || device.LeavesPower
-            ? new FenceStep("off", !HasStatus, ForbidsOn: true)
+            ? new FenceStep("off", IsStateless: !HasStatus, ForbidsOn: true)
             : new FenceStep(action, IsStateless: true, ForbidsOn: true);
     }
 

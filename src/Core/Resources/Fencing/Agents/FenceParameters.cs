@@ -62,6 +62,7 @@ public sealed class FenceParameters(FencingDevice device)
     public string? WhyIgnored(string name, string value)
     {
         value = value.TrimEnd('\r', '\n');
+        // A parameter whose value comes from a file is judged by its name alone, with "1" in place of the value.
         if (ParameterName.IsFromFile(name))
             return IsReadByCluster(ParameterName.ForAgent(name))
                 ? "the cluster itself needs its value; write that into the cluster file"
@@ -87,15 +88,20 @@ public sealed class FenceParameters(FencingDevice device)
     /// Returns the device's <c>pcmk_ACTION_action</c>, or null if it has none. Standard actions are returned in lower
     /// case.
     /// </summary>
-    internal string? WordFor(string action) => this[$"pcmk_{action}_action"] is not { } word ? null
-        : IsQuery(Plain(word)) || Cutting.Contains(Plain(word)) ? Plain(word)
-        : word;
+    internal string? WordFor(string action)
+    {
+        if (this[$"pcmk_{action}_action"] is not { } custom) return null;
+        var normalized = Plain(custom);
+        return IsQuery(normalized) || Cutting.Contains(normalized) ? normalized : custom;
+    }
 
     /// <summary>The parameter that names the plug; null if the agent is to get none.</summary>
-    internal string? PlugNameFor(FenceAbilities abilities, bool isMapped) => PlugNames.Length == 0
-        ? null
-        : this[HostArgument]
-            ?? PlugNames.FirstOrDefault(abilities.AcceptsParameter) ?? (isMapped ? PlugNames[0] : null);
+    internal string? PlugNameFor(FenceAbilities abilities, bool isMapped)
+    {
+        if (PlugNames.Length == 0) return null;
+        var name = this[HostArgument] ?? PlugNames.FirstOrDefault(abilities.AcceptsParameter);
+        return name ?? (isMapped ? PlugNames[0] : null);
+    }
 
     private string? WhyOwnIsIgnored(string name, string value) => name.Split('_') switch
     {
@@ -132,11 +138,13 @@ public sealed class FenceParameters(FencingDevice device)
 
     private bool Opens(string word) => Opening.Contains(Plain(word)) || IsCustom(word, "on");
 
+    /// <summary>Whether a word is a non-standard action that the device has configured for the given standard action.</summary>
     private bool IsCustom(string word, string action) => !Queries.Concat(Cutting).Concat(Opening).Contains(Plain(word))
         && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Plain(each.Value) == Plain(word));
 
     private static bool IsEarlyExit(string name) => Plain(name) is "help" or "version";
 
+    /// <summary>Whether an agent reads the option as one line. An overlong line is accepted only if it could not set an action when it is split.</summary>
     private static bool IsOneLine(string name, string value) =>
         !value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029")
         && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLine

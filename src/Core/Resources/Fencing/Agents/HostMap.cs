@@ -31,7 +31,12 @@ public static class HostMap
                 word.Clear();
             }
             else if (text[i] != '\\') word.Append(text[i]);
-            else if (i + 1 < text.Length && text[i + 1] is not ('\n' or '\r')) word.Append(text[++i]);
+            else if (i + 1 < text.Length && text[i + 1] is not ('\n' or '\r'))
+            {
+                // Skip the backslash, and keep the character that it escapes.
+                i++;
+                word.Append(text[i]);
+            }
         }
 
         return entries;

@@ -35,8 +35,7 @@ public sealed partial record DeviceTested(
     [Since(FeatureLevel.PlugChecks), Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Asked) : ClientAnswer;
 
 /// <summary>
-/// A member that tests a fence device has another member ask for its plug. A management board may be out of reach for
-/// the node that it belongs to, and only another node would ever use that plug.
+/// Asks another member to check the sender's plug during a test of a fence device. A management board may be out of reach for the node that it belongs to, and only another node would ever use that plug.
 /// </summary>
 [Wire(17, 1), Since(FeatureLevel.PlugChecks)]
 internal sealed partial record PlugCheckRequest(long Id, [Max(WireBounds.Id)] string Device) : Message
@@ -52,7 +51,7 @@ internal sealed partial record PlugCheckResponse(long Id, [Max(FenceEntry.MaxTex
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Time to ask the devices whose turn it is.</summary>
+/// <summary>The timer for the next round of periodic device checks.</summary>
 public sealed record DevicesDue(ViewId View, int Round) : Alarm;
 
 /// <summary>Raised on every member for each check, whichever member has made it.</summary>

@@ -3,14 +3,17 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>What each member last found out about each fence device.</summary>
+/// <summary>Keeps the result of each member's last check of each fence device. A member "doubts" a device if that check found a problem.</summary>
 internal sealed class DeviceTable(ClusterConfiguration configuration)
 {
     public static readonly FindingKind Unreliable = new(
         "fence-device-unreliable", "cannot rely on the fence device {device}: {why}",
         "fix the device, and run: ocf fence device test {device}");
 
+    // By device: when any member last checked it successfully.
     private readonly Instant?[] _answered = new Instant?[configuration.Fencing.Count];
+
+    // By device and member: the problem that the last check found. Empty if it found none, and null before any check.
     private readonly string[,] _problems = new string[configuration.Fencing.Count, configuration.Nodes.Count];
 
     // By device: the members whose reported problem was withdrawn or dates from an earlier configuration, until they

@@ -49,6 +49,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private DeviceTable _table = new(configuration);
     private long _lastCall;
     private View? _view;
+
+    // Whether this node has checked all devices once since it started or the configuration changed.
     private bool _hasAskedAll;
 
     public static ComponentKind Kind { get; } = new("fence-devices", "watched", Family: 17)
@@ -81,20 +83,14 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         switch (input.Event)
         {
             case ViewInstalled installed:
-                WithdrawForLost(installed.View, effects);
-                _view = installed.View;
-                Invariant.That(_view.Contains(self));
-                effects.After(Settling, new DevicesDue(_view.Id, Round: 0));
-                foreach (var id in _delegated.Keys.ToArray())
-                    OnResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
+                OnViewInstalled(installed.View, effects);
                 break;
             case DevicesDue due when due.View == _view?.Id:
                 AskInTurn(due.Round, effects);
                 effects.After(Interval, due with { Round = due.Round + 1 });
                 break;
-            case PowerReply reply when _open.Remove(reply.Id, out var check):
-                check.Add(reply);
-                if (!TryAskNext(check, effects)) OnChecked(input.Now, check, effects);
+            case PowerReply reply:
+                OnReply(input.Now, reply, effects);
                 break;
             case PlugCheckRequest request:
                 OnRequest(input.From, request, effects);
@@ -106,11 +102,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 _table.Note(input.Now, input.From, seen.Device, seen.Problem, effects);
                 break;
             case Reconfigured { Next: var next }:
-                // A device may have been fixed, so all are checked again.
-                if (_hasAskedAll) effects.After(Settling, new RecheckDue());
-                configuration = next;
-                _table = _table.Under(next);
-                _hasAskedAll = false;
+                OnReconfigured(next, effects);
                 break;
             case RecheckDue when !_hasAskedAll:
                 AskInTurn(round: 0, effects);
@@ -119,6 +111,32 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 OnTest(test, effects);
                 break;
         }
+    }
+
+    private void OnViewInstalled(View view, Effects effects)
+    {
+        WithdrawForLost(view, effects);
+        _view = view;
+        Invariant.That(_view.Contains(self));
+        effects.After(Settling, new DevicesDue(_view.Id, Round: 0));
+        foreach (var id in _delegated.Keys.ToArray())
+            OnResponse(new(id, "the members have changed meanwhile; repeat the test"), effects);
+    }
+
+    private void OnReconfigured(ClusterConfiguration next, Effects effects)
+    {
+        // A device may have been fixed, so all are checked again.
+        if (_hasAskedAll) effects.After(Settling, new RecheckDue());
+        configuration = next;
+        _table = _table.Under(next);
+        _hasAskedAll = false;
+    }
+
+    private void OnReply(Instant now, PowerReply reply, Effects effects)
+    {
+        if (!_open.Remove(reply.Id, out var check)) return;
+        check.Add(reply);
+        if (!TryAskNext(check, effects)) OnChecked(now, check, effects);
     }
 
     /// <summary>
@@ -137,6 +155,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     {
         Invariant.That(_view is not null && _view.Contains(self));
         var members = _view.Members.Count;
+        // This node's position among the members, which decides in which rounds it checks a device.
         var rank = (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count;
         foreach (var device in configuration.Fencing.Where(each => each.IsShared))
         {
@@ -159,7 +178,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         // A change may have removed the device or the plug since the check began.
         if (!configuration.Fencing.Any(each => each.Id == check.Device.Id && each.Targets.Contains(target)))
             return false;
-        _open.Add(++_lastCall, check);
+        _lastCall++;
+        _open.Add(_lastCall, check);
         effects.Ask(new PowerCall(_lastCall, check.Device, target, PowerAction.Check, check.Device.Timeout));
         return true;
     }
@@ -192,13 +212,16 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         var isAsked = false;
         foreach (var device in configuration.Fencing)
         {
-            if (_view is null || !device.IsShared || (test.Device != "" && test.Device != device.Id)) continue;
+            if (_view is null || !device.IsShared) continue;
+            var isSelected = test.Device == "" || test.Device == device.Id;
+            if (!isSelected) continue;
+            // The plugs of present nodes are checked first.
             var others = device.Targets - self;
             NodeId[] targets = others.Overlaps(Present)
                 ? [.. others.Select(each => each).OrderBy(each => !Present.Contains(each))]
                 : [];
             var check = new PlugCheck(device, targets, _view) { Client = test.Call };
-            isAsked |= TryAskNext(check, effects) || TryDelegate(check, effects);
+            if (TryAskNext(check, effects) || TryDelegate(check, effects)) isAsked = true;
         }
 
         if (isAsked) return;
@@ -214,7 +237,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     {
         if (_view is not { Level: >= FeatureLevel.PlugChecks, Members.Count: > 1 }
             || !test.Device.Targets.Contains(self) || test.HasTimedOut) return false;
-        _delegated.Add(++_lastCall, test);
+        _lastCall++;
+        _delegated.Add(_lastCall, test);
         effects.Send((_view.Nodes - self).Lowest, new PlugCheckRequest(_lastCall, test.Device.Id));
         return true;
     }

@@ -43,6 +43,7 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     /// <summary>The node whose plug is queried next; null when the check has ended.</summary>
     public NodeId? NextTarget => HasTimedOut || _replies.Count == targets.Count ? null : targets[_replies.Count];
 
+    /// <summary>The beginning of the problem text for a node that the device reports as off.</summary>
     public static string SaysOff(string node) => $"it says that {node} is off,";
 
     public void Add(PowerReply reply) => _replies.Add(reply);
@@ -64,7 +65,7 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     /// <param name="asked">The number of plugs that were checked.</param>
     public static string Describe(IReadOnlyList<PlugProblem> problems, int asked, ClusterConfiguration configuration)
     {
-        // A text that begins with "off" is withdrawn when that node is lost, so the other problems come first.
+        // A text that begins by reporting a node as off is withdrawn when that node is lost, so the other problems come first.
         var texts =
             from problem in problems
             orderby problem.IsReportedOff
@@ -84,6 +85,7 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
         return text[..(char.IsLowSurrogate(text[longest]) ? longest - 1 : longest)];
     }
 
+    /// <summary>Returns the problem that a reply shows, or an empty text if there is none.</summary>
     private string Judge(NodeId target, PowerReply reply, NodeSet present, string name) => reply.Outcome switch
     {
         PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>

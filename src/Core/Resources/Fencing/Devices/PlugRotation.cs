@@ -24,6 +24,7 @@ internal sealed class PlugRotation(NodeId self)
     public NodeId[] Choose(FencingDevice device, NodeSet targets)
     {
         var last = _lastAsked.GetValueOrDefault(device.Id, self);
+        // Continue after the last plug that was checked, and wrap around to the lower indexes.
         NodeId[] next =
             [.. targets.Select(each => each).OrderBy(each => each.Index <= last.Index).Take(PlugsPerCheck)];
         if (next.Length > 0) _lastAsked[device.Id] = next[^1];

@@ -54,6 +54,8 @@ internal sealed class AwaitedRestarts
 
     private void Report(NodeSet nodes, Effects effects)
     {
-        if (nodes != _nodes) effects.Raise(new RestartsAwaited(_nodes = nodes));
+        if (nodes == _nodes) return;
+        _nodes = nodes;
+        effects.Raise(new RestartsAwaited(nodes));
     }
 }

@@ -31,12 +31,17 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private static readonly ProbationRecord Clean = new(Boot: "", NodeSet.Empty, Relapses: 0, IsInForce: false);
 
+    // The current state, and the state that was last written to disk.
     private ProbationRecord _record = Clean;
     private ProbationRecord _stored = Clean;
     private Connectivity? _connectivity;
     private QuorumDecided? _decided;
+
+    // The peers to which this node recently had bad links, and those with which it lost contact, with the time of the last observation.
     private (NodeSet Peers, Instant At) _bad;
     private (NodeSet Peers, Instant At) _lost;
+
+    // When the record was last renewed, since when the links have been healthy, and when a member was last heard.
     private Instant _changedAt;
     private Instant _healthySince;
     private Instant _heardAt;
@@ -80,9 +85,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
                 OnStarted(now, started, effects);
                 return;
             case ConnectivityChanged { Connectivity: var connectivity }:
-                NoteLoss(now, (_connectivity?.Reachable ?? NodeSet.Empty) - connectivity.Reachable);
-                _connectivity = connectivity;
-                NoteSymptoms(now);
+                OnConnectivityChanged(now, connectivity);
                 break;
             case QuorumDecided decided:
                 if (!decided.Quorate) NoteLoss(now, configuration.MemberNodes);
@@ -102,8 +105,20 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         if (_record.IsInForce) Serve(now, storage, effects);
         else Watch(now, storage, effects);
         HoldsStorage = _record.IsInForce && now - _heardAt < Evidence;
-        if (_record != _stored) effects.Write(_stored = _record);
+        if (_record != _stored)
+        {
+            _stored = _record;
+            effects.Write(_record);
+        }
+
         if (_record != Clean) SetTimer(effects);
+    }
+
+    private void OnConnectivityChanged(Instant now, Connectivity connectivity)
+    {
+        NoteLoss(now, (_connectivity?.Reachable ?? NodeSet.Empty) - connectivity.Reachable);
+        _connectivity = connectivity;
+        NoteSymptoms(now);
     }
 
     /// <summary>
@@ -114,9 +129,11 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         _boot = started.Boot;
         _changedAt = now;
-        _record = _stored = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? Clean;
+        _stored = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? Clean;
+        _record = _stored;
         var wasReset = _record.Boot != _boot && configuration.WatchdogOf(self) is not null;
-        if (Applies && !_record.Peers.IsEmpty && (_record.IsInForce || wasReset)) Begin(now, effects);
+        var wasFencedWhileDegraded = !_record.Peers.IsEmpty && (_record.IsInForce || wasReset);
+        if (Applies && wasFencedWhileDegraded) Begin(now, effects);
         // A reset for another cause also counts as a relapse, for example for a cut link that left the node with a
         // lossy peer (a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time).
         else if (wasReset && _record is { Boot: not "", Relapses: 0 }) _record = _record with { Relapses = 1 };
@@ -134,8 +151,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
         // Ignore bad links to peers outside the quorum, which may be the faulty end
         // (a-probation-ends-beside-another-lossy-node).
-        if (_record.IsInForce && (heard.IsEmpty || bad.Overlaps(_record.Peers & (Serving.IsEmpty ? heard : Serving))))
-            _healthySince = now;
+        if (!_record.IsInForce) return;
+        var relevantPeers = _record.Peers & (Serving.IsEmpty ? heard : Serving);
+        if (heard.IsEmpty || bad.Overlaps(relevantPeers)) _healthySince = now;
     }
 
     private void NoteLoss(Instant now, NodeSet peers)
@@ -153,12 +171,14 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private void Watch(Instant now, StorageAccess storage, Effects effects)
     {
+        // Suspect: this node lost contact over a bad link, or is already fenced and kept out by its bad links.
         var isSuspect = Recent(_bad, now).Overlaps(Recent(_lost, now))
             || (storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
                 && IsKeptOutFor(Recent(_bad, now)));
         var mayBeReset = _record == Clean && _decided is { Quorate: false } && !Recent(_lost, now).IsEmpty
             && HasWatchdogWithoutPill;
-        if ((isSuspect || mayBeReset) && _decided?.View.Level >= FeatureLevel.Admission && Applies)
+        var mayBeFenced = isSuspect || mayBeReset;
+        if (mayBeFenced && _decided?.View.Level >= FeatureLevel.Admission && Applies)
         {
             _record = _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _bad.Peers : _record.Peers };
             _changedAt = now;
@@ -180,7 +200,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void Begin(Instant now, Effects effects)
     {
         if (!_record.IsInForce) _record = _record with { IsInForce = true, Relapses = _record.Relapses + 1 };
-        _changedAt = _healthySince = _heardAt = now;
+        _changedAt = now;
+        _healthySince = now;
+        _heardAt = now;
 
         // Ignore no peers if this node may act alone, because it would fence them.
         if (Authority.MayStartAlone(configuration)) return;
@@ -191,10 +213,12 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
     }
 
+    /// <summary>Ends the probation once the node has been healthy long enough, is back anyway, or the window has passed.</summary>
     private void Serve(Instant now, StorageAccess storage, Effects effects)
     {
         var isBack = _decided is { Quorate: true } && storage == StorageAccess.Open;
-        if (Applies && !isBack && now - _healthySince < Term && now - _changedAt < Window) return;
+        var hasTimeLeft = now - _healthySince < Term && now - _changedAt < Window;
+        if (Applies && !isBack && hasTimeLeft) return;
         _record = Applies ? _record with { Peers = NodeSet.Empty, IsInForce = false } : Clean;
         _changedAt = now;
         _lost = default;

@@ -36,25 +36,39 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     /// </summary>
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>The interval between calls to a device that is not open.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan IntervalAfterJoin = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long after its timeout a fence call is still expected to take effect.</summary>
     private static readonly TimeSpan MaxLateness = TimeSpan.FromMinutes(2);
+
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MinNotice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
     private readonly Probation _probation;
+
+    // One gate for each device that can cut this node's storage or network.
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
+
+    // The fence agents that need unfencing, according to the peers.
     private readonly SortedSet<string> _agentsOfPeers = new(StringComparer.Ordinal);
     private View? _view;
     private Instant? _joinedAt;
     private ClusterConfiguration _configuration;
+
+    // The event that will end this incarnation; null until a restart is decided.
     private LifeOver? _end;
+
+    // What the other components were last told: the access, and how many devices are cut.
     private StorageAccess _reportedAccess = StorageAccess.Open;
     private int _reportedCuts;
+
+    // Whether everything that used the storage here has stopped.
     private bool _isUnused;
     private bool _hasJoined;
     private bool _isQuorate;
@@ -144,27 +158,17 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         switch (input.Event)
         {
             case Started started:
-                _startLevel = started.Level;
-                foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
+                OnStarted(started, effects);
                 break;
             case ViewInstalled installed:
-                if (MayHaveJoined(installed.View)) _joinedAt = input.Now;
-                foreach (var device in _configuration.Fencing)
-                    if (device.LeavesPower && _view is not null)
-                        _restarts.Presume(device.Targets - _self, _view, installed.View, effects);
-                _restarts.OnView(_view = installed.View, effects);
-                NotifyAgents(installed.View, effects);
-                Learn(effects);
+                OnViewInstalled(input.Now, installed.View, effects);
                 break;
             case AgentUnfences unfences:
                 _agentsOfPeers.Add(unfences.Agent);
                 Learn(effects);
                 break;
             case QuorumDecided decided:
-                _isQuorate = decided.Quorate;
-                CheckAgain(effects);
-                if (_end is not null && _isQuorate) End(_end, effects);
-                Unfence(effects);
+                OnQuorumDecided(decided, effects);
                 break;
             // A request to fence this member has ended, and may have fenced it without a confirmation. Check again,
             // because a check in progress may hang as that request did
@@ -177,9 +181,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 Unfence(effects);
                 break;
             case Reconfigured changed:
-                _configuration = changed.Next;
-                if (!_hasJoined) CheckAgain(effects);
-                Learn(effects);
+                OnReconfigured(changed.Next, effects);
                 break;
             case PowerReply reply when GateOf(reply.Id) is { } gate:
                 OnReply(input.Now, gate, reply, effects);
@@ -215,6 +217,39 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         if (wasHeld && !_probation.HoldsStorage && _isUnused) AwaitQuorum(effects);
     }
 
+    private void OnStarted(Started started, Effects effects)
+    {
+        _startLevel = started.Level;
+        foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
+    }
+
+    private void OnViewInstalled(Instant now, View view, Effects effects)
+    {
+        if (MayHaveJoined(view)) _joinedAt = now;
+        foreach (var device in _configuration.Fencing)
+            if (device.LeavesPower && _view is not null)
+                _restarts.Presume(device.Targets - _self, _view, view, effects);
+        _view = view;
+        _restarts.OnView(view, effects);
+        NotifyAgents(view, effects);
+        Learn(effects);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        _isQuorate = decided.Quorate;
+        CheckAgain(effects);
+        if (_end is not null && _isQuorate) End(_end, effects);
+        Unfence(effects);
+    }
+
+    private void OnReconfigured(ClusterConfiguration next, Effects effects)
+    {
+        _configuration = next;
+        if (!_hasJoined) CheckAgain(effects);
+        Learn(effects);
+    }
+
     private void NotifyAgents(View view, Effects effects)
     {
         if (view.Level < FeatureLevel.UnfencingAgents) return;
@@ -237,7 +272,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         // still write. This node must neither request nor begin a start based on that report
         // (an-unregistered-node-takes-nothing-over).
         TryAnnounceEnd(effects);
-        effects.Raise(_end = new UnfencingLearned(misjudged.Agent));
+        _end = new UnfencingLearned(misjudged.Agent);
+        effects.Raise(_end);
     }
 
     private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
@@ -292,7 +328,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 OnUnfenced(effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when before == StorageAccess.Open:
-                End(_end = new StorageLifeOver("has lost its storage"), effects);
+                _end = new StorageLifeOver("has lost its storage");
+                End(_end, effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off):
                 gate.Access = StorageAccess.Cut;
@@ -361,7 +398,8 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         Invariant.That(action == PowerAction.Check || (_isUnused && gate.Access == StorageAccess.Cut));
         var timeout = gate.Device.Timeout;
         if (gate.IsAwaited && timeout > FirstTimeout) timeout = FirstTimeout;
-        gate.Call = ++_lastCall;
+        _lastCall++;
+        gate.Call = _lastCall;
         gate.Action = action;
         effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }
@@ -391,6 +429,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
     {
         public FencingDevice Device { get; } = device;
 
+        /// <summary>What the device has reported. <c>Asked</c> means that it has yet to answer.</summary>
         public StorageAccess Access { get; set; } = StorageAccess.Asked;
 
         /// <summary>Whether the device has answered since this incarnation first joined a quorate view.</summary>

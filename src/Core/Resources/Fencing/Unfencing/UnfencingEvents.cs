@@ -48,7 +48,7 @@ public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 /// <summary>The timeout for this node to join a quorum before it unfences itself.</summary>
 internal sealed record JoinOverdue : Alarm;
 
-/// <summary>Time to ask a device again, unless that has been done since this call.</summary>
+/// <summary>The timer for calling a device again. It is ignored unless <c>Call</c> is still the last call to that device.</summary>
 public sealed record AccessDue(long Call) : Alarm;
 
 /// <summary>The sender has received the <see cref="StorageRestart"/> of that incarnation.</summary>

@@ -26,6 +26,8 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     // Reports that arrived before their view was installed: the latest from each member about each node.
     private readonly List<(NodeId From, AbsenceReport Report)> _early = [];
     private View? _view;
+
+    // With electorates: the last view that was quorate.
     private ViewId _quorateIn;
     private long _lastId;
 
@@ -37,19 +39,23 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         // Restart the counts when the votes change: the node may have got a lease since they began, from a majority
         // that does not overlap one by the new votes.
         if (view.Votes != _view?.Votes) _absences.Clear();
-        if (view.Electorates is not null && (_view?.Id != _quorateIn || view.After != _quorateIn.Packed))
+        // With electorates, also restart them unless this view directly follows a quorate one.
+        var followsQuorateView = _view?.Id == _quorateIn && view.After == _quorateIn.Packed;
+        if (view.Electorates is not null && !followsQuorateView)
             foreach (var absence in _absences)
             {
                 absence.IsCounting = false;
                 absence.WithoutLease[self.Index] = TimeSpan.Zero;
             }
+
         _view = view;
         var lost = configuration.AllNodes - view.Nodes - knownOff;
         _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Incarnation != view.LastLifeOf(each.Node));
         foreach (var node in lost)
             if (Of(node) is null && configuration.WatchdogOf(node) is { } device)
             {
-                _absences.Add(new Absence(++_lastId, node, view.LastLifeOf(node), device));
+                _lastId++;
+                _absences.Add(new Absence(_lastId, node, view.LastLifeOf(node), device));
                 effects.After(WatchdogTimes.Of(device).Period, new AbsenceDue(_lastId));
             }
 
@@ -73,7 +79,8 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
             if (!isInstalledByAll || absence.IsCounting) continue;
             // Start a fresh period now, so that a failover takes no longer than with a majority quorum.
             absence.IsCounting = true;
-            absence.Id = ++_lastId;
+            _lastId++;
+            absence.Id = _lastId;
             effects.After(WatchdogTimes.Of(absence.Device).Period, new AbsenceDue(_lastId));
         }
     }
@@ -102,7 +109,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         }
     }
 
-    /// <summary>This node has written the pill for that incarnation, on the disk that the victim reads.</summary>
+    /// <summary>Records that this node has written the poison pill for an incarnation, on the disk that the target reads.</summary>
     public void OnPillWritten(NodeId node, ulong incarnation, Effects effects)
     {
         if (Of(node) is not { PillAge: null } absence || incarnation < absence.Incarnation) return;
@@ -140,12 +147,14 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         var mayHaveGranted = configuration.MemberNodes;
         mayHaveGranted -= (absence.Reporters + self).Where(member => absence.WithoutLease[member.Index] >= timeout);
         var votes = new Votes(configuration.Nodes);
-        if (configuration.Agreed.Number == 0) return !votes.IsMajority(mayHaveGranted);
+        var isNeverReconfigured = configuration.Agreed.Number == 0;
+        if (isNeverReconfigured) return !votes.IsMajority(mayHaveGranted);
         // The lost node may count its lease by the previous or the next votes. Half of the current votes need not block
         // a majority of those.
-        return _view?.Votes == VoteChange.HashOf(configuration) && (PairRules.HalfHasQuorum(configuration)
+        if (_view?.Votes != VoteChange.HashOf(configuration)) return false;
+        return PairRules.HalfHasQuorum(configuration)
             ? !votes.IsMajority(mayHaveGranted)
-            : votes.IsMajority(configuration.MemberNodes - mayHaveGranted));
+            : votes.IsMajority(configuration.MemberNodes - mayHaveGranted);
     }
 
     private Absence? Of(NodeId node) => _absences.Find(each => each.Node == node);
@@ -181,8 +190,10 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         /// <summary>The members that have reported in this view.</summary>
         public NodeSet Reporters { get; set; }
 
+        /// <summary>The age of the node's poison pill; null until one is known to be written.</summary>
         public TimeSpan? PillAge { get; set; }
 
+        /// <summary>Converts a duration measured now into a lower bound as of the start of the current period.</summary>
         public TimeSpan AtStartOfPeriod(TimeSpan now) => now - WatchdogTimes.Of(Device).Period;
 
         public void NotePill(TimeSpan age)

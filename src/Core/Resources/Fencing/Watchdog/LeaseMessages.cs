@@ -55,7 +55,7 @@ internal sealed partial record ArmedBoot(
         device?.Parameters.FirstOrDefault(each => each.Key == name).Value ?? "";
 }
 
-/// <summary>A watchdog of an earlier incarnation would have reset the node by now.</summary>
+/// <summary>The timeout by which an earlier incarnation's watchdog should have reset the node.</summary>
 internal sealed record ResetOverdue : Alarm;
 
 /// <summary>Time to stop a disarmed watchdog again.</summary>
@@ -64,13 +64,13 @@ internal sealed record DisarmDue : Alarm;
 /// <summary>The timer for the next lease request.</summary>
 public sealed record LeaseDue(ulong Number) : Alarm;
 
-/// <summary>Time to repeat that request to the members that have not answered it.</summary>
+/// <summary>The timer for repeating a lease request to the members that have not answered it.</summary>
 internal sealed record LeaseRepeatDue(ulong Number) : Alarm;
 
 /// <summary>What a member has counted for a lost node. Sent in each view, and after writing a poison pill.</summary>
 /// <param name="WithoutLease">The sender has granted the node no lease for at least this time.</param>
-/// <param name="HasPill">A pill for the newest incarnation that the view knows is on the disk that it reads.</param>
-/// <param name="PillAge">That pill is at least so old.</param>
+/// <param name="HasPill">A poison pill for the node's newest known incarnation is on the disk that the node reads.</param>
+/// <param name="PillAge">A lower bound for the age of that pill.</param>
 [Wire(5, 5), Since(3)]
 public sealed partial record AbsenceReport(
     ViewId View, NodeId Node, TimeSpan WithoutLease, bool HasPill, TimeSpan PillAge) : Message
@@ -80,6 +80,7 @@ public sealed partial record AbsenceReport(
 
     public override Channel Channel => Channel.Reliable;
 
+    // The bounds keep sums of these times from overflowing.
     internal override bool IsPlausible => Math.Max(WithoutLease.Ticks, PillAge.Ticks) < long.MaxValue / 4
         && Math.Min(WithoutLease.Ticks, PillAge.Ticks) > long.MinValue / 4;
 }

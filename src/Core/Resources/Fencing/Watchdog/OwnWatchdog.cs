@@ -9,14 +9,26 @@ namespace Ocf.Resources;
 /// it feeds it. So an incarnation that inherits a running watchdog does not touch it until it is entitled to feed it
 /// (a-daemon-that-keeps-restarting-does-not-outlive-its-pill).
 /// </summary>
+/// <remarks>
+/// The device is driven by power calls, whose actions describe the effect on the node. <c>KeepOn</c> opens and feeds the watchdog, <c>Off</c> resets the node, and <c>On</c> stops the watchdog, so that the node stays on. The outcome <c>On</c> means that a feed or a stop has succeeded. The first successful feed is reported to the fencing component and stored, so that the next incarnation in this boot knows that it inherits a running watchdog.
+/// </remarks>
 /// <param name="device">Null if the configuration has no watchdog; an earlier configuration may have had one.</param>
 internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 {
+    // The watchdog that the configuration asks for.
     private ArmedBoot _own = ArmedBoot.Of(boot: "", device);
+
+    // The stored record of the watchdog that was last armed in this boot; null if there is none.
     private ArmedBoot? _stored;
+
+    // The settings that were reported as armed. Null before any report, and the default value after a reported failure.
     private WatchdogTerms? _reported;
+
+    // While fencing is disarmed: why the watchdog may still run (null once it has stopped), and whether a stop is pending.
     private string? _whyNotStopped = "the node has had no quorum since its daemon started";
     private bool _isStopping;
+
+    // When the driver first answered that it is busy.
     private Instant? _busySince;
 
     // Call ids are negative, so that they differ from those for the shared disk.
@@ -43,6 +55,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>Whether this incarnation has fed the watchdog, and has reported that.</summary>
     public bool IsArmed => _reported == _own.Terms;
 
+    /// <summary>Whether the watchdog is being stopped periodically, because fencing is disarmed.</summary>
     public bool IsKeptStopped { get; private set; }
 
     /// <summary>
@@ -68,7 +81,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         Ask(PowerAction.Off, effects);
     }
 
-    /// <summary>Resets the node without opening the device, which each restart of the daemon would do again.</summary>
+    /// <summary>Resets the node. An inherited watchdog is left to expire instead of being opened, because opening feeds it, and each restart of the daemon would do so again.</summary>
     public void LetExpire(Effects effects)
     {
         Invariant.That(device is not null);
@@ -118,6 +131,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 
     public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
 
+    /// <summary>Handles the reply to the last call. It reports whether the watchdog is armed, and stores that it is.</summary>
+    /// <param name="level">The cluster's protocol level.</param>
     /// <returns>True if the watchdog has been fed.</returns>
     public bool OnReply(Instant now, PowerReply reply, int level, Effects effects)
     {
@@ -126,11 +141,19 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (IsResetting || IsStillOpening(now, reply)) return false;
         // Report a failure only if the watchdog was never armed, because an armed one keeps running when a later call
         // fails.
-        if (isFed ? _reported != _own.Terms : _reported is null)
-            effects.Raise(new WatchdogOpened((_reported = isFed ? _own.Terms : default).Value));
-        if (!isFed || _stored == _own || level < FeatureLevel.ArmedWatchdogs) return isFed;
+        var mustReport = isFed ? _reported != _own.Terms : _reported is null;
+        if (mustReport)
+        {
+            var armed = isFed ? _own.Terms : default;
+            _reported = armed;
+            effects.Raise(new WatchdogOpened(armed));
+        }
+
+        if (!isFed) return false;
+        if (_stored == _own || level < FeatureLevel.ArmedWatchdogs) return true;
         StopPrevious(effects);
-        effects.Write(_stored = _own);
+        _stored = _own;
+        effects.Write(_stored);
         return true;
     }
 
@@ -140,14 +163,19 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// Without a report the node counts as armed, so it waits for the driver no longer than the watchdog would wait for
     /// a feed.
     /// </summary>
-    private bool IsStillOpening(Instant now, PowerReply reply) => reply.IsBusy && _reported is null
-        && now - (_busySince ??= now) < new WatchdogTimes(_own.Terms.Timeout).Fires;
+    private bool IsStillOpening(Instant now, PowerReply reply)
+    {
+        if (!reply.IsBusy || _reported is not null) return false;
+        _busySince ??= now;
+        return now - _busySince.Value < new WatchdogTimes(_own.Terms.Timeout).Fires;
+    }
 
     private void Ask(PowerAction action, Effects effects)
     {
         Invariant.That(device is not null);
         IsOpen = true;
-        _awaited = --_lastId;
+        _lastId--;
+        _awaited = _lastId;
         effects.Ask(
             new PowerCall(_awaited, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
     }
@@ -155,6 +183,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     private void AskToStop(ArmedBoot previous, Effects effects)
     {
         var stopped = previous.DeviceOf(self);
-        effects.Ask(new PowerCall(--_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
+        _lastId--;
+        effects.Ask(new PowerCall(_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
     }
 }

@@ -47,20 +47,28 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         "fix the disk, or the path of that node to it");
 
     private readonly NodeId _self;
+
+    // The configured watchdog (null if this node has none), and the object that drives the device.
     private readonly FencingDevice? _watchdog;
     private readonly OwnWatchdog _device;
     private readonly SpareLease _spare;
     private readonly SharedPoisonPill? _pill;
     private ClusterConfiguration _configuration;
     private QuorumDecided? _decided;
+
+    // The configured votes with their hash. They count the grants if the view has no quorum rules of its own.
     private (ulong Hash, Votes Of) _votes;
     private ViewQuorum? _quorum;
     private SelfFencingChanged? _lastReported;
     private ulong _incarnation;
+
+    // The current lease request: its number, the nodes that have granted it, whether it has led to a feed, and whether the device was open when it was sent.
     private ulong _number;
     private NodeSet _granted;
     private bool _isFed;
     private bool _wasOpen;
+
+    // Whether this node has begun to request leases: since its first quorum, or since startup if a watchdog with a poison pill still runs.
     private bool _isArmed;
     private bool _isHeld;
     private bool _hasLeft;
@@ -130,10 +138,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 OnStarted(started, effects);
                 break;
             case Departing departing when !_hasLeft:
-                _hasLeft = true;
-                // A node without a configured watchdog may detach even if no majority knows of it, so an inherited one
-                // keeps running.
-                if (!departing.KeepsWatchdog && !(departing.Detaches && _watchdog is null)) _device.Stop(effects);
+                OnDeparting(departing, effects);
                 break;
             case DisarmDue when !_hasLeft:
                 _device.KeepStopped(effects);
@@ -141,6 +146,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
             case PowerReply reply when _device.IsKeptStopped:
                 _device.OnStopped(reply);
                 break;
+            // All remaining events concern only a node that has a watchdog.
             case not null when _watchdog is null:
                 break;
             case not null when _hasLeft:
@@ -170,17 +176,13 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 SendRequest(effects);
                 break;
             case PowerReply reply when _device.IsAnsweredBy(reply):
-                var isFed = _device.OnReply(input.Now, reply, _decided?.View.Level ?? 0, effects);
-                Hold(isFed && _isFed && _wasOpen, effects);
-                AskForSpare(effects);
+                OnWatchdogReply(input.Now, reply, effects);
                 break;
             case PowerReply reply when !_isArmed && _pill?.IsForLaterIncarnation(reply) == true:
                 effects.Raise(new IncarnationRefused("finds a spent poison pill above its incarnation", reply.Life));
                 break;
-            case PowerReply reply when _pill?.OnReply(reply) is { } mayGoOn && _isArmed:
-                if (mayGoOn) Feed(effects);
-                else _device.LetExpire(effects);
-                if (_pill.HasJustRecognised) _pill.Ask(++_lastCall, effects);
+            case PowerReply reply:
+                OnPillReply(reply, effects);
                 break;
             case ResetYourself reset when reset.View == _decided?.View.Id && reset.Life == _incarnation:
             case DeclaredOff or ResetOverdue:
@@ -201,14 +203,41 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         state.Add("granted by", _granted);
     }
 
+    private void OnDeparting(Departing departing, Effects effects)
+    {
+        _hasLeft = true;
+        // A node without a configured watchdog may detach even if no majority knows of it, so an inherited one keeps running.
+        var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdog is null);
+        if (!keepsRunning) _device.Stop(effects);
+    }
+
+    private void OnWatchdogReply(Instant now, PowerReply reply, Effects effects)
+    {
+        var isFed = _device.OnReply(now, reply, _decided?.View.Level ?? 0, effects);
+        Hold(isFed && _isFed && _wasOpen, effects);
+        AskForSpare(effects);
+    }
+
+    /// <summary>Handles a read of the poison-pill slot: feeds the watchdog if no pill applies, and resets the node if one does.</summary>
+    private void OnPillReply(PowerReply reply, Effects effects)
+    {
+        if (_pill is null) return;
+        var verdict = _pill.OnReply(reply);
+        if (verdict is not { } mayKeepRunning || !_isArmed) return;
+        if (mayKeepRunning) Feed(effects);
+        else _device.LetExpire(effects);
+        if (_pill.HasJustRecognised) _pill.Ask(++_lastCall, effects);
+    }
+
     private void ReportReadiness(Effects effects)
     {
         var isReady = _device.IsArmed && !LacksPill;
         var obstacle = !_device.IsArmed && _device.Problem != "" ? "its watchdog cannot be used"
             : LacksPill && _pill is { Problem: not "" } ? "no poison pill can reach it"
             : "";
-        if (_lastReported?.IsReady != isReady || _lastReported.Obstacle != obstacle)
-            effects.Raise(_lastReported = new(isReady, obstacle));
+        if (_lastReported?.IsReady == isReady && _lastReported.Obstacle == obstacle) return;
+        _lastReported = new SelfFencingChanged(isReady, obstacle);
+        effects.Raise(_lastReported);
     }
 
     private void OnStarted(Started started, Effects effects)
@@ -247,6 +276,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         if (!isNew || _hasLeft) return;
         if (_watchdog is null)
         {
+            // Stop a watchdog that an earlier incarnation left running, once no node can rely on it.
             if (!_device.IsInherited || !IsKnownToLaterQuorums(decided)) return;
             if (!_configuration.Properties.IsFencingDisarmed) _device.StopPrevious(effects);
             else if (!_device.IsKeptStopped) _device.KeepStopped(effects);
@@ -284,9 +314,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         Invariant.That(_watchdog is not null && _isArmed);
         _number++;
         _granted = NodeSet.Empty;
-        // Note whether the device was already open: a grant for a request sent before that could predate the watchdog's
-        // start.
         _isFed = false;
+        // A grant for a request that was sent before the device was open could predate the watchdog's start.
         _wasOpen = _device.IsOpen;
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
         _pill?.Ask(++_lastCall, effects);
@@ -349,9 +378,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     /// </summary>
     private void AskForSpare(Effects effects)
     {
-        if (_isHeld && _watchdog is { IsPoisonPill: false } && _configuration.Quorum.Witness is not null
-            && _decided is { Quorate: true, View: var view } && _quorum is not null && !view.Remotes.Contains(_self))
-            _spare.Ask(view, WatchdogTimes.Of(_watchdog), effects);
+        if (!_isHeld || _watchdog is not { IsPoisonPill: false } || _configuration.Quorum.Witness is null) return;
+        if (_decided is not { Quorate: true, View: var view } || _quorum is null) return;
+        if (!view.Remotes.Contains(_self)) _spare.Ask(view, WatchdogTimes.Of(_watchdog), effects);
     }
 
     /// <summary>

@@ -10,12 +10,17 @@ namespace Ocf.Resources;
 /// newest incarnation of this node that must end. A machine that has been reset since then has already obeyed the pill,
 /// so a pill never needs to be cleared.
 /// </summary>
+/// <remarks>In a reply, <c>Life</c> is the incarnation that the pill names, <c>Reader</c> is the incarnation that has registered on the disk, and the outcome <c>On</c> means that the read succeeded.</remarks>
 internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 {
     private ulong _incarnation;
     private WatchedBoot? _boot;
+
+    // A pill applies if it names this incarnation or a later one. Zero if the start of the boot is unknown.
     private ulong _firstOfBoot;
     private long _call;
+
+    // Whether the disk is known to be the one to which the others would write a pill. Only then may a read feed the watchdog.
     private bool _isTrusted;
     private bool _hasChanged;
 
@@ -39,7 +44,7 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// <summary>Why the disk cannot be read; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
-    /// <param name="hasChanged">The watchdog that runs has another timeout or disk.</param>
+    /// <param name="hasChanged">The running watchdog was armed with a different timeout or disk than is configured now.</param>
     public void OnStarted(Started started, bool hasChanged)
     {
         Invariant.That(_incarnation == 0 && started.Incarnation > 0);
@@ -47,7 +52,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         var last = started.Records.OfType<WatchedBoot>().SingleOrDefault();
         IsSameBoot = last?.Boot == started.Boot;
         // With an empty store it is unknown when the machine booted, so any poison pill may apply.
-        _firstOfBoot = last is null ? 0 : IsSameBoot ? last.FirstLife : _incarnation;
+        if (last is null) _firstOfBoot = 0;
+        else _firstOfBoot = IsSameBoot ? last.FirstLife : _incarnation;
         if (!IsSameBoot) _boot = new WatchedBoot(started.Boot, _firstOfBoot);
         _isTrusted = !IsSameBoot && !hasChanged;
         _hasChanged = hasChanged;
@@ -86,6 +92,7 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     public bool IsForLaterIncarnation(PowerReply reply) =>
         reply.Outcome == PowerOutcome.On && reply.Life > _incarnation && reply.Life < Incarnations.Max;
 
+    /// <summary>Reads the slot, and registers this incarnation on the disk if that is due.</summary>
     public void Ask(long call, Effects effects)
     {
         Invariant.That(call > _call);
@@ -93,7 +100,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         var timeout = WatchdogTimes.Of(device).Fires;
         // Do not register too early: the next incarnation would treat the registration as proof that this is the right
         // disk.
-        var incarnation = IsRegistered || !(_isTrusted || _hasChanged) ? 0 : _incarnation;
+        var mustRegister = !IsRegistered && (_isTrusted || _hasChanged);
+        var incarnation = mustRegister ? _incarnation : 0;
         effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = incarnation });
     }
 
@@ -115,7 +123,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         }
 
         Invariant.That(_firstOfBoot <= _incarnation);
-        if (reply.Life > 0 && reply.Life >= _firstOfBoot) return false;
+        var doesPillApply = reply.Life > 0 && reply.Life >= _firstOfBoot;
+        if (doesPillApply) return false;
         HasJustRecognised = !_isTrusted && !_hasChanged && reply.Reader >= Math.Max(1, _firstOfBoot);
         _isTrusted |= HasJustRecognised;
         return _isTrusted ? true : null;

@@ -14,7 +14,7 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class SpareLease(NodeId self)
 {
-    // Above the numbers of the ordinary requests.
+    // The number of the current request. It starts far above the numbers of the ordinary lease requests.
     private ulong _number = 1UL << 48;
     private NodeSet _grantors;
     private bool _isGranted;
@@ -40,7 +40,11 @@ internal sealed class SpareLease(NodeId self)
     public bool IsAnsweredBy(LeaseGranted granted) => granted.Number == _number;
 
     /// <param name="quorum">The quorum of the view in which the lease was requested.</param>
-    public void OnGranted(NodeId by, ViewQuorum quorum) => _isGranted = quorum.IsWriteQuorum(_grantors += by);
+    public void OnGranted(NodeId by, ViewQuorum quorum)
+    {
+        _grantors += by;
+        _isGranted = quorum.IsWriteQuorum(_grantors);
+    }
 
     public bool IsHeldAt(SpareLeaseDue due) => _isGranted && due.Number == _number;
 }

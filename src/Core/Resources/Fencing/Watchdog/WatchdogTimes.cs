@@ -23,7 +23,7 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// <summary>The time after the last feed at which the watchdog resets the node.</summary>
     public TimeSpan Fires => Wait / 4;
 
-    /// <summary>When a <see cref="SpareLease"/> is used. A driver counts whole seconds, and at least one.</summary>
+    /// <summary>The time after a feed at which a <see cref="SpareLease"/> is used: half a period before the watchdog fires. A driver counts whole seconds, and at least one.</summary>
     internal TimeSpan LastMoment =>
         TimeSpan.FromSeconds(Math.Max(1, Fires.Ticks / TimeSpan.TicksPerSecond)) - Period / 2;
 
@@ -36,7 +36,7 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     {
         var delay = witness.Heuristics.Mode == HeuristicsMode.Off ? TimeSpan.Zero : witness.Heuristics.Timeout;
         if (witness is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms }) delay += timing.Patience;
-        // A lease lasts for at least 3/16 of the wait.
+        // A lease lasts for at least 3/16 of the wait, so a wait of six times the delay is enough to cover it.
         return new TimeSpan(
             Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6, LeastToOutlast(witness, timing).Ticks));
     }
@@ -49,8 +49,10 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     internal static TimeSpan LeastToOutlast(WitnessOptions witness, TimingOptions timing)
     {
         const long Second = TimeSpan.TicksPerSecond;
+        // Solve 13/8 S - 3/8 s >= timeout + token for S, rounding up. The wait is four times S.
         var eighths = 8 * (witness.Timeout + timing.Token).Ticks + 3 * Second;
-        return TimeSpan.FromSeconds(4 * ((eighths + 13 * Second - 1) / (13 * Second)));
+        var driverSeconds = (eighths + 13 * Second - 1) / (13 * Second);
+        return TimeSpan.FromSeconds(4 * driverSeconds);
     }
 
     public static WatchdogTimes Of(FencingDevice device) => new(device.Timeout);

@@ -57,7 +57,8 @@ internal sealed class LostNodes(ManagerView view)
                 if (actions.HasOn(i, node) || withOrphans.Contains(node)
                     || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
                     idle -= node;
-            _mayRun[i] = _mayRun[i] - (idle - begun.Nodes);
+            // An idle member that is now lost cannot be running the resource.
+            _mayRun[i] -= idle - begun.Nodes;
             _idle[i] = idle & staying;
             Invariant.That(_mayRun[i].Contains(begun.Nodes)); // Any member may start the resource from now on.
         }

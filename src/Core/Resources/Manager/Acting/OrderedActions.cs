@@ -19,6 +19,8 @@ internal sealed class OrderedActions
     private readonly MemberReports _reports;
     private ActionLimits? _limits;
     private int _width;
+
+    // One slot for each resource on each node.
     private PendingAction?[] _pending;
 
     public OrderedActions(ManagerView view, MemberReports reports)
@@ -67,7 +69,8 @@ internal sealed class OrderedActions
         Invariant.That(action.Action != AgentAction.MigrateTo || action.Peer is not null);
         Invariant.That(_view.IsCoordinator && _view.Members.Contains(action.Node));
         if (Limits.Reached(action, update) is not null) return false;
-        _pending[place] = new PendingAction(++LastActionId, action.Node, action.Action, Progress.Ordered)
+        LastActionId++;
+        _pending[place] = new PendingAction(LastActionId, action.Node, action.Action, Progress.Ordered)
         {
             News = update,
             Peer = action.Peer,
@@ -115,8 +118,9 @@ internal sealed class OrderedActions
         var resource = _view.Configuration.FindResource(order.Resource);
         if (resource < 0) return false; // It has been deleted meanwhile.
         var place = resource * _width;
-        while (place < (resource + 1) * _width && _pending[place]?.ActionId != order.ActionId) place++;
-        if (order.View != _view.Current?.Id || place == (resource + 1) * _width) return false;
+        var end = place + _width;
+        while (place < end && _pending[place]?.ActionId != order.ActionId) place++;
+        if (order.View != _view.Current?.Id || place == end) return false;
         if (_pending[place] is not { Progress: Progress.Ordered } pending) return false;
         Invariant.That(pending.Copies > 0);
         Invariant.That(pending.Action == order.Action);

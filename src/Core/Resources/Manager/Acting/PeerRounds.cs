@@ -93,7 +93,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         var round = _rounds[resource] ??= PlanRound(resource, action.Action, subjects, plan);
         if (!NotifyRemaining(resource, round, effects) || round.IsAfter) return false;
         var isMeant = round.Action == action.Action && round.Subjects.Contains(action.Node);
-        round.HasBegun |= isMeant;
+        if (isMeant) round.HasBegun = true;
         return isMeant;
     }
 
@@ -181,7 +181,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// </summary>
     private void ReportLost(int resource, NodeSet notKnownOff, Effects effects)
     {
-        // Until then no instance is known to run (LostInstanceTests).
+        // Until all members have reported, no instance is known to run (LostInstanceTests).
         if (!reports.AreComplete) return;
         var table = reports.Table;
         _lost[resource] -= view.Members - table.In(resource, ResourceState.Stopped);
@@ -270,6 +270,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         return (table.In(resource, ResourceState.Started) | table.In(resource, ResourceState.Promoted)) & view.Members;
     }
 
+    /// <summary>One action on some instances (the subjects), with the notifications before and after it.</summary>
     private sealed class Round(AgentAction action, NodeSet subjects)
     {
         public AgentAction Action => action;

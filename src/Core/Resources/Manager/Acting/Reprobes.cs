@@ -11,10 +11,13 @@ internal sealed class Reprobes(ManagerView view)
 {
     // The groups that some member may have left unmanaged since it last probed them.
     private readonly SortedSet<string> _groups = new(StringComparer.Ordinal);
+
+    // The operator state for which the current round of probes was requested, and the members that have yet to answer.
     private OperatorState? _decided;
     private NodeSet _awaited;
     private long _round;
 
+    /// <summary>The nodes that may have been under maintenance since the members last probed.</summary>
     public NodeSet Maintenance { get; private set; }
 
     public bool IsUnderWay => !_awaited.IsEmpty;
@@ -35,6 +38,7 @@ internal sealed class Reprobes(ManagerView view)
 
     public void OnReconfigured() => _decided = null;
 
+    /// <summary>Adds what a state leaves unmanaged or under maintenance to the sets that will need a probe.</summary>
     public void Note(OperatorState state)
     {
         if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _decided) return;
@@ -70,7 +74,8 @@ internal sealed class Reprobes(ManagerView view)
     {
         if (!view.IsReportFor(from, begun.View) || begun.Round != _round || !IsUnderWay) return false;
         _awaited -= from;
-        if (IsUnderWay || _decided is not { } decided) return !IsUnderWay;
+        if (IsUnderWay) return false;
+        if (_decided is not { } decided) return true;
         Forget();
         Note(decided);
         return true;

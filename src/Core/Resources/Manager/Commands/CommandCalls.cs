@@ -24,8 +24,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         var node = order.Node == "" ? view.Self : cluster.FindNode(order.Node);
         var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
         var isKnown = CommandSubjects.Accepts(kind, order.Subject, cluster);
-        // No batch with an idempotency key, which cannot cover several commands, or for a move: no node can run all
-        // instances.
+        // An id that is no subject itself may name a unique clone or a bundle. That makes no batch if the command has an idempotency key (Once), which cannot cover several commands, or is a move, since no node can run all instances.
         var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move && !kind.IsSwitchover;
         var instances = new Queue<string>(isBatch ? CommandSubjects.InstancesOf(kind, order.Subject, cluster) : []);
         var notFound = node is null ? $"there is no node '{order.Node}'"
@@ -128,18 +127,20 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             : failed with { Outcome = OperatorOutcome.Unknown };
     }
 
-    private static string? ObjectionTo(OrderGiven order, OperatorActionKind kind) =>
-        !kind.TakesKey && (order.Once != "" || order is { Life: 0, IsForAnyLife: false })
-            ? $"'{kind.Word}' takes no key, but the incarnation of the node"
-        : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
-        : kind.IsSwitchover && order.Node == "" ? "name the node that is to be promoted"
-        : !IsTimeout(order.Patience) ? BadTimeout
-        : order is { IsForced: true, Action: not (OperatorAction.Leave or OperatorAction.Move) }
-            ? "only 'leave' and 'move' can be forced"
-        : order is { IsMove: true, Action: not OperatorAction.Ban } ? "only a ban can stand for a move"
-        : order.Lifetime != TimeSpan.Zero && !(kind.HasLifetime && IsLifetime(order.Lifetime))
-            ? "only a move or a ban has a lifetime, and that is from a second to 1000 days"
-        : null;
+    private static string? ObjectionTo(OrderGiven order, OperatorActionKind kind)
+    {
+        if (!kind.TakesKey && (order.Once != "" || order is { Life: 0, IsForAnyLife: false }))
+            return $"'{kind.Word}' takes no key, but the incarnation of the node";
+        if (order.IsRetry && order.Once == "") return "a retry needs the key of the first attempt";
+        if (kind.IsSwitchover && order.Node == "") return "name the node that is to be promoted";
+        if (!IsTimeout(order.Patience)) return BadTimeout;
+        if (order is { IsForced: true, Action: not (OperatorAction.Leave or OperatorAction.Move) })
+            return "only 'leave' and 'move' can be forced";
+        if (order is { IsMove: true, Action: not OperatorAction.Ban }) return "only a ban can stand for a move";
+        if (order.Lifetime != TimeSpan.Zero && !(kind.HasLifetime && IsLifetime(order.Lifetime)))
+            return "only a move or a ban has a lifetime, and that is from a second to 1000 days";
+        return null;
+    }
 
     private static bool IsTimeout(TimeSpan time) => time > TimeSpan.Zero && time <= OrderGiven.MaxPatience;
 

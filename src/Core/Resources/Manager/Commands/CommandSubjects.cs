@@ -23,12 +23,16 @@ internal static class CommandSubjects
         cluster.InstancesOf(id).SelectMany(
             group => kind.Subject == OperatorSubject.Resource ? group.Members.Select(each => each.Id) : [group.Id]);
 
-    public static string WhyNotFound(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
-        cluster.InstancesOf(id) is [var first, ..]
-            ? $"'{id}' has several instances; name one, such as '{first.Id}'"
-        : cluster.FindGroupWith(id) is >= 0 and var index && cluster.Groups[index] is var group
-            ? kind.Subject == OperatorSubject.Resource
-                ? $"'{kind.Word}' takes no group; name a member, such as '{group.Members[0].Id}'"
-                : $"'{kind.Word}' takes no member of a group; name the group '{group.Id}'"
-        : $"there is no {(kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group")} '{id}'";
+    public static string WhyNotFound(OperatorActionKind kind, string id, ClusterConfiguration cluster)
+    {
+        if (cluster.InstancesOf(id) is [var first, ..])
+            return $"'{id}' has several instances; name one, such as '{first.Id}'";
+        var index = cluster.FindGroupWith(id);
+        if (index < 0)
+            return $"there is no {(kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group")} '{id}'";
+        var group = cluster.Groups[index];
+        return kind.Subject == OperatorSubject.Resource
+            ? $"'{kind.Word}' takes no group; name a member, such as '{group.Members[0].Id}'"
+            : $"'{kind.Word}' takes no member of a group; name the group '{group.Id}'";
+    }
 }

@@ -19,10 +19,12 @@ internal sealed class Countdowns
     /// </summary>
     private const long Rounding = 2;
 
+    // The end of each lifetime, on the monotonic clock and as a date. The key is the number of the decision.
     private SortedDictionary<(ulong Epoch, ulong Change), (Instant At, long Date)> _ends = [];
     private Instant _now;
     private long _date;
 
+    /// <summary>Updates the countdowns. A lifetime's <c>Left</c> is its recorded remaining time in seconds, and <c>Until</c> is its recorded end as a date. A known countdown is never extended.</summary>
     public void Follow(IReadOnlyList<Lifetime> lifetimes, Instant now, long date)
     {
         var known = _ends;
@@ -35,9 +37,12 @@ internal sealed class Countdowns
             var end = now + TimeSpan.FromSeconds(each.Left);
             var (earlier, shown) = known.GetValueOrDefault(key, (end, each.Until));
             if (earlier < end) end = earlier;
-            var due = date + SecondsUntil(end);
-            _ends[key] = (end, Math.Abs(due - each.Until) <= 1 ? each.Until
-                : Math.Abs(due - shown) <= Rounding ? shown : Math.Clamp(due, 1, Lifetime.LastDate));
+            // Show the recorded date, or else the one shown before, as long as it is close to the computed one.
+            var endDate = date + SecondsUntil(end);
+            if (Math.Abs(endDate - each.Until) <= 1) endDate = each.Until;
+            else if (Math.Abs(endDate - shown) <= Rounding) endDate = shown;
+            else endDate = Math.Clamp(endDate, 1, Lifetime.LastDate);
+            _ends[key] = (end, endDate);
         }
     }
 

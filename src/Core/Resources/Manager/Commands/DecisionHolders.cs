@@ -32,6 +32,7 @@ internal sealed class DecisionHolders(ManagerView view)
 
     public bool IsLevelOne => view.Current is { Level: < FeatureLevel.ReplicatedState };
 
+    /// <summary>Whether the state puts any node under maintenance, or makes any group unmanaged.</summary>
     public static bool LeavesAlone(OperatorState state) =>
         !state.Maintenance.IsEmpty || state.Overrides.Any(each => each.IsManaged == false);
 

@@ -63,7 +63,9 @@ internal sealed class DecisionLog(ManagerView view)
         OperatorState[] parts =
             [.. logged.Entries.Where(each => !IsChange(each)).Select(each => PayloadOf(each).Unpack<OperatorState>())];
         Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1); // Each entry but the head is one group.
-        return logged.Entries is not [.., { Key: Head }] ? null : parts[^1] with
+        // The head entry sorts last.
+        if (logged.Entries is not [.., { Key: Head }]) return null;
+        return parts[^1] with
         {
             Overrides = [.. parts.SelectMany(part => part.Overrides)],
             Lifetimes = [.. parts.SelectMany(part => part.Lifetimes)],
@@ -92,6 +94,7 @@ internal sealed class DecisionLog(ManagerView view)
         foreach (var entry in _written ?? _logged.Entries.Where(each => !IsChange(each)))
             before.Add(entry.Key, entry.Value);
         _written = [.. EntriesOf(state)];
+        // The query removes each current entry from 'before', which then holds only the entries to delete.
         StateAction[] changed =
         [
             .. from entry in _written
@@ -101,6 +104,7 @@ internal sealed class DecisionLog(ManagerView view)
         Invariant.That(changed is [.., { Key: Head }] || changed.Length + before.Count == 0);
         IsAwaited |= changed.Length > 0;
         var removed = before.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
+        // The regroupings sort first among the entries, so the two lists line up.
         var followed = _logged.Entries.Zip(Regroupings)
             .Where(each => changed.Length > 0 && each.Second.Revision <= state.Followed)
             .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
@@ -144,13 +148,13 @@ internal sealed class DecisionLog(ManagerView view)
         {
             if (!ClusterEntry.IsDecision(write.Key)) return true;
             if (write.Kind != StateActionKind.Set) return write is { Kind: StateActionKind.Remove, Key: not Head };
+            if (!Base64.IsValid(write.Value)) return false;
+            var payload = new Payload(Convert.FromBase64String(write.Value));
             if (write.Key.StartsWith(Changes, StringComparison.Ordinal))
-                return Base64.IsValid(write.Value) && new Payload(Convert.FromBase64String(write.Value))
-                    .Holds<Regrouping>(change => change.Heirs.All(each => each.To != ""));
-            return Base64.IsValid(write.Value) && new Payload(Convert.FromBase64String(write.Value))
-                .Holds<OperatorState>(part => part.IsPlausible && (write.Key == Head
-                    ? part is { Overrides: [], Epoch: > 0 }
-                    : part.Overrides is [var only] && write.Key == Groups + only.Group));
+                return payload.Holds<Regrouping>(change => change.Heirs.All(each => each.To != ""));
+            return payload.Holds<OperatorState>(part => part.IsPlausible && (write.Key == Head
+                ? part is { Overrides: [], Epoch: > 0 }
+                : part.Overrides is [var only] && write.Key == Groups + only.Group));
         }
     }
 }

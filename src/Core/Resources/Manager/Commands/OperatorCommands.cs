@@ -73,14 +73,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     private void OnCommand(OperatorCommand command, Effects effects)
     {
         var subject = SubjectOf(command);
-        var why = !IsKnown(command.Action, command.Node, subject) ? "there is no such node, resource or group"
-            : command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)
-            ? Unmanaged
-            : !decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until)
-            ? "too many commands are in force; remove moves and bans with 'ocf resource clear'"
-            : _waiting.Count == OperatorCommand.MaxWaiting
-            ? $"{OperatorCommand.MaxWaiting} commands wait on this node already"
-            : "";
+        var why = RefusalOf(command, subject);
         if (why != "")
         {
             Answer(command, OperatorOutcome.Refused, why, effects);
@@ -89,13 +82,26 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
         // Waiting commands are resent until they are answered, so the timer must be running.
         Invariant.That(_waiting.Count == 0 || _forwardArmed);
-        var waiting = new WaitingCommand(++_lastRequestId, command, subject) { IsKept = command.OnlyWaits };
+        _lastRequestId++;
+        var waiting = new WaitingCommand(_lastRequestId, command, subject) { IsKept = command.OnlyWaits };
         _waiting.Add(waiting);
         Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
         effects.After(command.Patience, new CommandOverdue(waiting.Id));
         if (command.OnlyWaits) Forward(effects);
         else Forward(waiting, effects);
         ArmForward(effects);
+    }
+
+    /// <summary>Returns why a command is refused at once, or an empty text if it is not.</summary>
+    private string RefusalOf(OperatorCommand command, string subject)
+    {
+        if (!IsKnown(command.Action, command.Node, subject)) return "there is no such node, resource or group";
+        if (command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)) return Unmanaged;
+        if (!decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until))
+            return "too many commands are in force; remove moves and bans with 'ocf resource clear'";
+        return _waiting.Count == OperatorCommand.MaxWaiting
+            ? $"{OperatorCommand.MaxWaiting} commands wait on this node already"
+            : "";
     }
 
     private bool IsManaged(string subject) => !view.Configuration.Properties.MaintenanceMode
@@ -221,6 +227,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         effects.After(view.Configuration.Timing.Token, new ForwardAgainDue());
     }
 
+    /// <summary>Sends a command, or asks for the outcome of a committed move. Ends a command that the cluster's protocol level cannot carry. <c>Once</c> is the command's idempotency key.</summary>
     private void Forward(WaitingCommand waiting, Effects effects)
     {
         if (waiting.IsLeave) ForwardLeave(waiting, effects);
@@ -345,7 +352,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
         public bool AwaitsSettling => IsKept && !IsLeave && !IsChecked;
 
-        /// <summary>See <see cref="OperatorRequest"/>.</summary>
+        /// <summary>The newest idempotency key that the cluster had accepted when this command was first sent.</summary>
         public string? KeyBefore { get; set; }
 
         public bool WasSoAlready { get; set; }

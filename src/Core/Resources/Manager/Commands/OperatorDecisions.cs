@@ -21,6 +21,8 @@ internal sealed class OperatorDecisions
 
     // The keys of the restarts and similar commands that this node has executed. No later view can undo those.
     private readonly Queue<string> _performed = new();
+
+    // The state in this node's own record, which protocol level 1 and remote nodes use instead of the log.
     private OperatorState _recorded = OperatorState.Initial;
 
     // The state is newer than the log of this node: a member has reported it, or this node has decided it.
@@ -48,7 +50,7 @@ internal sealed class OperatorDecisions
 
     public Countdowns Countdowns { get; } = new();
 
-    /// <summary>Some group is <see cref="GroupOverride.Moving"/>.</summary>
+    /// <summary>Whether some group has a move that is not yet confirmed or withdrawn (<see cref="GroupOverride.Moving"/>).</summary>
     public bool HasOpenMoves { get; private set; }
 
     /// <summary>By group: whether it should run, according to the configuration or an operator's command.</summary>
@@ -244,12 +246,15 @@ internal sealed class OperatorDecisions
         if ((due.Epoch, due.Change) != State.Number) return false;
         var left = State.Lifetimes.Min(Countdowns.LeftOf);
         // Merely recording the remaining time must not give an uncommitted state a newer number.
-        var decides = _view.IsCoordinator && isNewest
-            && (left <= 0 || (State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects)));
+        var decides = _view.IsCoordinator && isNewest && (left <= 0 || TryConfirmForRecord(effects));
         if (decides) Decide(Countdowns.Apply(State.Numbered(_view.Id.Packed, once: "")), effects);
         else ArmLifetimes(Math.Clamp(left, 1, DateRules.RecheckSeconds), effects);
         return decides;
     }
+
+    /// <summary>Whether a remaining time is due to be recorded, and the state is committed. Queries the log if necessary.</summary>
+    private bool TryConfirmForRecord(Effects effects) =>
+        State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects);
 
     /// <summary>
     /// Persists and replicates the state, once all members have reported. Returns true if the call has to be repeated.
@@ -263,6 +268,7 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.IsHead);
         if (_view.IsCoordinator && State.Epoch > 0 && State.Pruned(_view.Configuration) is { } pruned)
             Decide(pruned.Numbered(_view.Id.Packed, once: ""), effects);
+        // Applying a regrouping has changed the state without giving it a new number, so give it one now.
         else if (_view.IsCoordinator && State.Followed > Own.Followed && !State.IsNewerThan(Own))
             Decide(State.Numbered(_view.Id.Packed, once: ""), effects);
         if (_holders.IsLevelOne) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
@@ -304,7 +310,11 @@ internal sealed class OperatorDecisions
         Apply(state, effects);
     }
 
-    private void Record(OperatorState state, Effects effects) => effects.Write(new OperatorRecord(_recorded = state));
+    private void Record(OperatorState state, Effects effects)
+    {
+        _recorded = state;
+        effects.Write(new OperatorRecord(state));
+    }
 
     private OperatorState Followed(OperatorState state) =>
         _log.Regroupings.Count == 0 ? state : Regrouping.Follow(state, _log.Regroupings, _view.Configuration);
@@ -337,8 +347,9 @@ internal sealed class OperatorDecisions
         var isLeftAlone = _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
         // Report only changes: the executor waits for the write that caused an event, which would delay every move
         // (a-move-waits-for-the-disk-of-the-coordinator-only).
-        if (!isAsked && isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)
-            && State.Maintenance == _care.Maintenance) return;
+        var isUnchanged = isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)
+            && State.Maintenance == _care.Maintenance;
+        if (isUnchanged && !isAsked) return;
         _care = new CareChanged([.. _isManaged], isLeftAlone) { Maintenance = State.Maintenance };
         effects.Raise(_care);
     }

@@ -24,6 +24,8 @@ internal sealed class OperatorRequests(
     private const string Forgotten = "the cluster cannot tell whether it has carried out an earlier attempt";
 
     private readonly List<Unconfirmed> _unconfirmed = [];
+
+    // By sender: the id of the last command that was accepted in this view.
     private long[] _acceptedUpTo = new long[view.Configuration.Nodes.Count];
     private NodeSet _awaitingSettled;
     private ulong _lastRequestNumber;
@@ -44,6 +46,7 @@ internal sealed class OperatorRequests(
     public void ForgetDeleted() =>
         _unconfirmed.RemoveAll(each => !each.Asked.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
 
+    /// <summary>Whether this node is leaving and has stopped everything, so that a peer may already consider it off.</summary>
     private bool MayCountAsOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
         .All(each => reports.Table.In(each.Index, ResourceState.Stopped).Contains(view.Self));
 
@@ -64,6 +67,7 @@ internal sealed class OperatorRequests(
         // The preceding command arrived too early to be accepted, and will be resent.
         if (request.After > _acceptedUpTo[from.Index]) return false;
         var isNew = request.Id > _acceptedUpTo[from.Index];
+        // Once is the command's idempotency key, or empty.
         var first = request.Once == "" ? null : _unconfirmed.Find(each => each.Once == request.Once);
         var isKnown = first is not null || decisions.HasAccepted(request.Once);
         if (!isKnown && decisions.State.MayHaveForgotten(request))
@@ -99,14 +103,18 @@ internal sealed class OperatorRequests(
         {
             if (isKept) decisions.Change(request, effects);
             foreach (var each in resources)
-                effects.Send(view.Members,
-                    OrderFor(
-                        request, each.Id, view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastRequestNumber));
+            {
+                // At earlier protocol levels, requests are not numbered.
+                var number = view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastRequestNumber;
+                effects.Send(view.Members, OrderFor(request, each.Id, number));
+            }
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
         Invariant.That(!isDecision || request.Once == "" || decisions.HasAccepted(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return isDecision;
+        // The members that must report that they have applied the command. A repetition waits for the same members as the original.
+
         var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
         {
             OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
