@@ -82,7 +82,9 @@ public sealed record ClusterStatus(
     /// <summary>All members have reported, and no instance is changing.</summary>
     internal bool IsAtRest => IsComplete && !Resources.Any(each => each.Instances.Any(one => one.State.IsChanging()));
 
-    /// <summary>The view as it is displayed: its epoch and, if the node reports it, its founder. Empty without a view.</summary>
+    /// <summary>
+    /// The view as it is displayed: its epoch and, if the node reports it, its founder. Empty without a view.
+    /// </summary>
     internal string ViewName
     {
         get

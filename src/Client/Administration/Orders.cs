@@ -184,7 +184,8 @@ public sealed class Orders : IOrders
         var name = order.Node == "" ? status.Details.Node : order.Node;
         var incarnation =
             status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
-        // Such a node can carry out only an unforced leave, and needs the incarnation (Life) of the node that is to leave.
+        // Such a node can carry out only an unforced leave, and needs the incarnation (Life) of the node that is to
+        // leave.
         return incarnation is > 0 && order is { IsForced: false, Lifetime.Ticks: 0 }
             ? order with { Life = incarnation.Value }
             : throw RequestRefusedException.ByEarlierRelease();
@@ -246,7 +247,8 @@ public sealed class Orders : IOrders
                     return order.IsRetry || !answer.WasSoAlready;
                 }
 
-                // During an upgrade the cluster may not accept keys. Then send the command exactly once more, without one. A command without a key cannot be retried, because it might be executed twice.
+                // During an upgrade the cluster may not accept keys. Then send the command exactly once more, without
+                // one. A command without a key cannot be retried, because it might be executed twice.
                 if (answer is not null) order = order with { Once = "" };
                 else if (order.Once == "") break;
                 else order = order with { IsRetry = true }; // The node may have forwarded it before it ended.
@@ -281,8 +283,11 @@ public sealed class Orders : IOrders
         return null;
     }
 
-    /// <summary>Throws the exception that matches the answer, unless the command was carried out.</summary>
-    /// <param name="mayBeDone">Whether to report even a refusal as an unknown outcome, as after an earlier attempt.</param>
+    /// <summary>
+    /// Throws the exception that matches the answer, unless the command was carried out.
+    /// <paramref name="mayBeDone"/>: whether to report even a refusal as an unknown outcome, as after an earlier
+    /// attempt.
+    /// </summary>
     private static void Judge(OrderAnswered answer, bool mayBeDone)
     {
         if (answer.Outcome == OperatorOutcome.Done) return;

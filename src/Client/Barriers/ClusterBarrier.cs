@@ -71,7 +71,10 @@ public sealed class ClusterBarrier : IClusterBarrier
         return new ClusterBarrier(link, session, name, options);
     }
 
-    /// <summary>Enters the barrier and waits for its final response. Meanwhile, fences the late nodes that the barrier names. Withdraws if the caller cancels, or if fencing is refused.</summary>
+    /// <summary>
+    /// Enters the barrier and waits for its final response. Meanwhile, fences the late nodes that the barrier names.
+    /// Withdraws if the caller cancels, or if fencing is refused.
+    /// </summary>
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);

@@ -174,7 +174,9 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
         else AbortTests("the monitor does not respond", effects);
     }
 
-    /// <summary>Records that the monitor has just responded, and starts the report timer unless it is running.</summary>
+    /// <summary>
+    /// Records that the monitor has just responded, and starts the report timer unless it is running.
+    /// </summary>
     private void Supervise(Instant now, Effects effects)
     {
         _reportedAt = now;

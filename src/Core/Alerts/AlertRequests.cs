@@ -4,7 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Alerts;
 
 /// <summary>
-/// A monitor offers to deliver the alerts of this node for as long as the call is open. Only administrators and the user <c>ocf-monitor</c> may send this request, and the node accepts one monitor at a time.
+/// A monitor offers to deliver the alerts of this node for as long as the call is open. Only administrators and the
+/// user <c>ocf-monitor</c> may send this request, and the node accepts one monitor at a time.
 /// </summary>
 [Wire(46, 0), Since(FeatureLevel.Alerts)]
 internal sealed partial record DeliverAlerts : ClientRequest
@@ -12,7 +13,10 @@ internal sealed partial record DeliverAlerts : ClientRequest
     internal override bool TrustsMonitor => true;
 }
 
-/// <summary>Tells the monitor which alerts to deliver. It answers <see cref="DeliverAlerts"/>, and is sent again after each change of the configuration.</summary>
+/// <summary>
+/// Tells the monitor which alerts to deliver. It answers <see cref="DeliverAlerts"/>, and is sent again after each
+/// change of the configuration.
+/// </summary>
 [Wire(46, 1), Since(FeatureLevel.Alerts)]
 internal sealed partial record AlertsAssigned(
     [Max(255)] string Cluster,
@@ -44,7 +48,10 @@ internal sealed partial record AlertTestOrdered(ulong Test, [Max(AlertTarget.Max
 /// The monitor's report, sent on the connection of <see cref="DeliverAlerts"/>: the results of a test, or a periodic
 /// heartbeat.
 /// </summary>
-/// <param name="Test">The number of the test, or zero for the periodic report. The errors in a periodic report are shown to everyone who can read the status.</param>
+/// <param name="Test">
+/// The number of the test, or zero for the periodic report. The errors in a periodic report are shown to everyone who
+/// can read the status.
+/// </param>
 [Wire(46, 4), Since(FeatureLevel.Alerts)]
 internal sealed partial record ReportAlerts(
     ulong Test, [Max(Alert.MaxRecipients)] IReadOnlyList<AlertResult> Results) : ClientRequest;

@@ -44,7 +44,9 @@ internal sealed partial record AlertTarget(
             .Select(each => Create(alert, each.Index + 1, each.Item.Value, each.Item.Options)),
     };
 
-    /// <summary>Creates a target. A parameter of the recipient overrides the alert's parameter of the same name.</summary>
+    /// <summary>
+    /// Creates a target. A parameter of the recipient overrides the alert's parameter of the same name.
+    /// </summary>
     private static AlertTarget Create(Alert alert, int number, string? recipient, AlertOptions options) => new(
         alert.Id, number, alert.Path, recipient, alert.Kinds, alert.Attributes, options.Timeout,
         options.TimestampFormat,

@@ -35,7 +35,9 @@ internal sealed class Allegiance(ChangeContext context)
     /// <inheritdoc cref="EvidenceKeeper.Failure"/>
     public Finding? Failure => _evidence.Failure;
 
-    /// <summary>Whether other nodes serve an unrelated (rival) history, and nobody is known to serve this node's.</summary>
+    /// <summary>
+    /// Whether other nodes serve an unrelated (rival) history, and nobody is known to serve this node's.
+    /// </summary>
     private bool MustYield =>
         context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
 
@@ -102,7 +104,10 @@ internal sealed class Allegiance(ChangeContext context)
         _evidence.Keep(new Evidence(peer.Cluster, context.GenerationNumber), dropsRevision: true, effects);
     }
 
-    /// <summary>Starts or cancels the wait before yielding. The node waits one token, because a booting node may hear from the other history before it hears from its own peers. It gains no quorum meanwhile.</summary>
+    /// <summary>
+    /// Starts or cancels the wait before yielding. The node waits one token, because a booting node may hear from the
+    /// other history before it hears from its own peers. It gains no quorum meanwhile.
+    /// </summary>
     private void UpdateYieldTimer(Effects effects)
     {
         if (!MustYield)
@@ -188,7 +193,10 @@ internal sealed class Allegiance(ChangeContext context)
         }
     }
 
-    /// <summary>Ends this incarnation once the decision is durable. The message to itself arrives only after the writes that precede it are on disk.</summary>
+    /// <summary>
+    /// Ends this incarnation once the decision is durable. The message to itself arrives only after the writes that
+    /// precede it are on disk.
+    /// </summary>
     private void End(string why, Effects effects)
     {
         _ending = why;

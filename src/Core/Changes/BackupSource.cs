@@ -15,7 +15,8 @@ internal sealed class BackupSource(ChangeContext context)
     // The parts of the backup in progress that have not been fetched yet.
     private Queue<BackupPart>? _parts;
 
-    // The value that the request for the next part must carry, or zero after the last part. A request with zero begins a new backup.
+    // The value that the request for the next part must carry, or zero after the last part. A request with zero begins
+    // a new backup.
     private ulong _next;
 
     public BackupTold Answer(GetBackup request)

@@ -34,7 +34,9 @@ internal sealed class EvidenceKeeper(ChangeContext context)
     public Finding? Failure { get; private set; }
 
     /// <summary>Starts writing the evidence, which is the cluster's id and generation.</summary>
-    /// <param name="dropsRevision">Whether to also drop the revision in the node's files, because it is from another history.</param>
+    /// <param name="dropsRevision">
+    /// Whether to also drop the revision in the node's files, because it is from another history.
+    /// </param>
     public void Keep(Evidence evidence, bool dropsRevision, Effects effects)
     {
         var call = new KeepEvidence(context.NextId(), evidence) { DropsRevision = dropsRevision };

@@ -50,7 +50,10 @@ internal sealed class LagHandover(ChangeContext context, RevisionFollower follow
         effects.Raise(new LeaveAloneRequired(Restarts: !Authority.MayStartAlone(cluster)));
     }
 
-    /// <summary>Returns those of the nodes whose heartbeats (<c>Connectivity.Said</c>) show other settings than this node's. Only vital settings count, unless <paramref name="inAnySetting"/> is true.</summary>
+    /// <summary>
+    /// Returns those of the nodes whose heartbeats (<c>Connectivity.Said</c>) show other settings than this node's.
+    /// Only vital settings count, unless <paramref name="inAnySetting"/> is true.
+    /// </summary>
     private NodeSet FindDiffering(NodeSet nodes, bool inAnySetting)
     {
         if (Connectivity is not { } connectivity) return NodeSet.Empty;

@@ -10,7 +10,9 @@ namespace Ocf.Changes;
 /// Asks what the cluster would do with another cluster file. The node plans from the reports that it gathered for its
 /// last status, so a client sends <see cref="GetStatus"/> first.
 /// </summary>
-/// <param name="Reloadable">The resources whose agents can apply the new parameters without a stop, as a dry run of that file reported them.</param>
+/// <param name="Reloadable">
+/// The resources whose agents can apply the new parameters without a stop, as a dry run of that file reported them.
+/// </param>
 [Wire(40, 4), Since(3)]
 public sealed partial record PreviewChange(
     [Max(ChangeConfiguration.MaxFile)] Payload File,

@@ -152,7 +152,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
         _tombstones.Step(input, effects);
         _hold.Step(input, effects);
         _strangers.Step(input, effects);
-        // A case that returns skips the Advance calls at the end, because its event cannot let any waiting work proceed.
+        // A case that returns skips the Advance calls at the end, because its event cannot let any waiting work
+        // proceed.
         switch (input.Event)
         {
             case OutsiderHeard { Message: RemovalProof } heard when _strangers.Trusted.Contains(heard.Node):
@@ -319,7 +320,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
             var requested = read.Request.AtLeast;
             var (runningNumber, text) = _follower.RunningRevision;
             var isBehind = requested > runningNumber;
-            // An incarnation that could not start with a revision has that revision's number and no text, and runs the previous file.
+            // An incarnation that could not start with a revision has that revision's number and no text, and runs the
+            // previous file.
             var hasFailed = isBehind ? _follower.HasFailed(requested) : requested > 0 && text == "";
             var isSettled = _follower.IsAtRest && (!isBehind || hasFailed);
             if (read.Timer is not null && !isSettled) continue;

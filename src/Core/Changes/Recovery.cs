@@ -57,7 +57,10 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         }
     }
 
-    /// <summary>Answers the request with the plan. Unless it is a dry run, the recovery begins if the request names exactly the absent members, and its file differs from the running one only in the planned votes.</summary>
+    /// <summary>
+    /// Answers the request with the plan. Unless it is a dry run, the recovery begins if the request names exactly the
+    /// absent members, and its file differs from the running one only in the planned votes.
+    /// </summary>
     public void Advance(Effects effects)
     {
         if (_request is not { } request || follower is not { IsAtRest: true, Running.Cluster: var running }) return;
@@ -89,7 +92,9 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if (!isDryRun) effects.Ask(new ParseFile(_parsing, request.File, request.By));
     }
 
-    /// <summary>Returns the plan for a recovery that is requested on the given node, or why it would be refused.</summary>
+    /// <summary>
+    /// Returns the plan for a recovery that is requested on the given node, or why it would be refused.
+    /// </summary>
     private RecoveryPlan PlanOn(NodeId node)
     {
         var cluster = context.Configuration;

@@ -43,7 +43,10 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
         part.Pieces.Any(chunk => !chunk.Audit.Bytes.IsEmpty)
         || part.Entries.Any(entry => entry is { Level: >= FeatureLevel.AuditRecords, Command.Author: not null }));
 
-    /// <summary>Returns the records of the node's new store. A node that is not a member in the file joins later, and gets no replicated state.</summary>
+    /// <summary>
+    /// Returns the records of the node's new store. A node that is not a member in the file joins later, and gets no
+    /// replicated state.
+    /// </summary>
     public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)
     {
         var number = new ViewId(FirstEpoch, Founder: default).Packed;

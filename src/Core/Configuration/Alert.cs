@@ -1,6 +1,8 @@
 namespace Ocf.Configuration;
 
-/// <summary>An alert agent that the monitor of each node calls for events (paper 4.6). The settings are named as in Pacemaker.</summary>
+/// <summary>
+/// An alert agent that the monitor of each node calls for events (paper 4.6). The settings are named as in Pacemaker.
+/// </summary>
 /// <param name="Attributes">The node attributes whose changes the agent is called for. Empty means all.</param>
 internal sealed record Alert(
     string Id,
@@ -39,7 +41,9 @@ internal enum AlertKind
 }
 
 /// <summary>A recipient of an alert: an address, a file or whatever else the agent understands.</summary>
-/// <param name="Options">The alert's options with the recipient's overrides applied. The parameters in them are only the recipient's own.</param>
+/// <param name="Options">
+/// The alert's options with the recipient's overrides applied. The parameters in them are only the recipient's own.
+/// </param>
 internal sealed record AlertRecipient(string Value, AlertOptions Options);
 
 /// <summary>What an alert sets, and a recipient may override.</summary>

@@ -25,7 +25,10 @@ internal sealed record ArbitratedTicket(
 
     public int Majority => Arbiters.Count / 2 + 1;
 
-    /// <summary>How often a node asks the arbiters, and how long it waits for an answer. It is at most 2 s, and short enough for three attempts at a renewal before the lease expires.</summary>
+    /// <summary>
+    /// How often a node asks the arbiters, and how long it waits for an answer. It is at most 2 s, and short enough for
+    /// three attempts at a renewal before the lease expires.
+    /// </summary>
     public TimeSpan PollInterval =>
         new(Math.Min(2 * TimeSpan.TicksPerSecond, Math.Min(RenewalFreq.Ticks, (Expire - RenewalFreq).Ticks / 4)));
 

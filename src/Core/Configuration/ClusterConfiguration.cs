@@ -260,7 +260,10 @@ public sealed record ClusterConfiguration(
 
     private Place PlaceOf(string id) => PlacesById.GetValueOrDefault(id, Place.None);
 
-    /// <summary>What an id refers to: the index of the resource, of the group, and of the group that has or contains that id (each -1 for none), and the instances of the clone.</summary>
+    /// <summary>
+    /// What an id refers to: the index of the resource, of the group, and of the group that has or contains that id
+    /// (each -1 for none), and the instances of the clone.
+    /// </summary>
     private sealed record Place(int Resource, int Group, int GroupWith, IReadOnlyList<ResourceGroup> Instances)
     {
         public static Place None { get; } = new(Resource: -1, Group: -1, GroupWith: -1, Instances: []);

@@ -1,7 +1,9 @@
 namespace Ocf.Configuration;
 
 /// <summary>Cluster options, named as in Pacemaker.</summary>
-/// <param name="FencingEnabled">Whether lost nodes are fenced. Without fencing a lost node counts as off, and a resource may run twice.</param>
+/// <param name="FencingEnabled">
+/// Whether lost nodes are fenced. Without fencing a lost node counts as off, and a resource may run twice.
+/// </param>
 /// <param name="NoQuorumPolicy">What a node does with its resources when it loses quorum.</param>
 /// <param name="FencingTimeout">How long one attempt of a fence device may take.</param>
 /// <param name="StartupFencing">Whether nodes that were never seen are fenced before resources start.</param>

@@ -38,7 +38,10 @@ internal sealed class ColocationConflicts(
     private static bool Joins(ColocationConstraint colocation, string attribute) => colocation.Score >= Score.Infinity
         && (colocation.NodeAttribute is null or SameNode || colocation.NodeAttribute == attribute);
 
-    /// <summary>Returns the conflict for two resources that must be apart: a certain one if there is one, else an uncertain one, else null. The uncertain graph includes the certain one, so it is searched first.</summary>
+    /// <summary>
+    /// Returns the conflict for two resources that must be apart: a certain one if there is one, else an uncertain one,
+    /// else null. The uncertain graph includes the certain one, so it is searched first.
+    /// </summary>
     private ConstraintConflict? Find(ConstraintEdge apart, string attribute) =>
         Find(apart, attribute, isCertain: false) is { } found ? Find(apart, attribute, isCertain: true) ?? found : null;
 
@@ -81,7 +84,10 @@ internal sealed class ColocationConflicts(
         PlaceOf(colocation.Dependent, colocation.DependentRole), PlaceOf(colocation.Primary, colocation.PrimaryRole),
         ConstraintConflict.NameOf(colocation));
 
-    /// <summary>Returns the name of a resource's vertex. The members of a group share one vertex, because they run together. Each role of a promotable resource has its own.</summary>
+    /// <summary>
+    /// Returns the name of a resource's vertex. The members of a group share one vertex, because they run together.
+    /// Each role of a promotable resource has its own.
+    /// </summary>
     private string PlaceOf(string id, Role role) =>
         (role is Role.Promoted or Role.Unpromoted ? $"{role} " : "") + (groups.GetValueOrDefault(id)?.Id ?? id);
 

@@ -56,7 +56,10 @@ internal sealed class ConstraintGraph
         for (var at = from; at != to; at = ways[at].Next.Name) yield return ways[at].Cause;
     }
 
-    /// <summary>Searches backwards, breadth first. For each name with a path to the end, returns the first edge of a shortest such path.</summary>
+    /// <summary>
+    /// Searches backwards, breadth first. For each name with a path to the end, returns the first edge of a shortest
+    /// such path.
+    /// </summary>
     private static SortedDictionary<string, (Vertex Next, string Cause)> WaysTo(Vertex end)
     {
         var ways = new SortedDictionary<string, (Vertex, string)>(StringComparer.Ordinal) { [end.Name] = (end, "") };

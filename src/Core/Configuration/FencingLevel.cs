@@ -37,7 +37,9 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public IReadOnlyList<FencingDevice> PathsOf(Resource resource) =>
         [.. Devices.Where(device => device.LeavesPower && device.Covers(resource))];
 
-    /// <summary>Whether the level has a device besides the given one that fences the node, and is not a heuristic.</summary>
+    /// <summary>
+    /// Whether the level has a device besides the given one that fences the node, and is not a heuristic.
+    /// </summary>
     public bool IsSharedBy(FencingDevice device) => Devices.Any(other => other.Id != device.Id && !other.IsHeuristic);
 
     /// <summary>How long a node waits before it fences the target, so that one side wins a race.</summary>

@@ -7,7 +7,8 @@ namespace Ocf.Configuration;
 /// <c>auto-tie-breaker</c> or a witness.
 /// </summary>
 /// <remarks>
-/// The answer must depend on the arguments alone, and be the same on every node. The rule is asked about both halves, and the half with the better answer wins, so a rule cannot give quorum to both.
+/// The answer must depend on the arguments alone, and be the same on every node. The rule is asked about both halves,
+/// and the half with the better answer wins, so a rule cannot give quorum to both.
 /// </remarks>
 public interface ITieBreaker
 {

@@ -35,7 +35,8 @@ public static class VoteChange
         var allOld = Enumerable.Range(0, votes).Sum(Old);
         var allNew = Enumerable.Range(0, votes).Sum(New);
 
-        // Knapsack: if the nodes still on the old configuration have n old votes, element n is the largest number of new votes that the remaining nodes can have.
+        // Knapsack: if the nodes still on the old configuration have n old votes, element n is the largest number of
+        // new votes that the remaining nodes can have.
         var most = new int[allOld + 1];
         Array.Fill(most, Impossible);
         most[0] = 0;

@@ -32,7 +32,8 @@ internal sealed class ZoneQuorum
     public NodeSet NodesIn(string zone) => _nodes.GetValueOrDefault(zone);
 
     /// <summary>
-    /// Whether the members have quorum in a zone. They must win the zone (a weight of 1), or tie it (a weight of 0) and have the cluster's quorum. The tie-break lets a zone of two nodes survive the loss of one.
+    /// Whether the members have quorum in a zone. They must win the zone (a weight of 1), or tie it (a weight of 0) and
+    /// have the cluster's quorum. The tie-break lets a zone of two nodes survive the loss of one.
     /// </summary>
     public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum) => zone == ""
         ? hasClusterQuorum

@@ -14,7 +14,8 @@ public abstract record TopicNews : Event
 }
 
 /// <summary>
-/// Reports that the topic <see cref="Topics.Nodes"/> was opened or removed. A component that would raise many events only to have them published there can skip them while the topic is closed.
+/// Reports that the topic <see cref="Topics.Nodes"/> was opened or removed. A component that would raise many events
+/// only to have them published there can skip them while the topic is closed.
 /// </summary>
 public sealed record NodeNewsWanted(bool IsWanted) : Event;
 
@@ -25,16 +26,22 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     public static Announcement By(ComponentContext node, string topic, string subject, string fields) =>
         new(topic, subject, $"node={node.Configuration.NameOf(node.Self)} {fields}");
 
-    /// <summary>Creates a line for <see cref="Topics.Nodes"/> about the state of one part of this node, such as its daemon or a resource.</summary>
+    /// <summary>
+    /// Creates a line for <see cref="Topics.Nodes"/> about the state of one part of this node, such as its daemon or a
+    /// resource.
+    /// </summary>
     public static Announcement OfPart(ComponentContext node, string part, string name, string state) =>
         By(node, Topics.Nodes, part, $"part={part} name={StateTopic.Quote(name)} state={state.ToLowerInvariant()}");
 
     /// <summary>
-    /// Returns the line up to its last equals sign. The last field of a line holds a state and the earlier fields say whose state it is, so two lines about the same thing have the same key.
+    /// Returns the line up to its last equals sign. The last field of a line holds a state and the earlier fields say
+    /// whose state it is, so two lines about the same thing have the same key.
     /// </summary>
     public static string KeyOf(string line) => line[..(line.LastIndexOf('=') + 1)];
 
-    /// <summary>Returns the command that publishes the line, at the highest priority (zero) and with no publisher.</summary>
+    /// <summary>
+    /// Returns the command that publishes the line, at the highest priority (zero) and with no publisher.
+    /// </summary>
     /// <param name="date">In seconds since 1970.</param>
     public StateCommand ToCommand(long date)
     {

@@ -4,13 +4,18 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// A client adds an event to a topic. The answer is a <see cref="StateChanged"/> with the number of the event. If the topic does not exist, an administrator's event creates it, and any other user gets a conflict.
+/// A client adds an event to a topic. The answer is a <see cref="StateChanged"/> with the number of the event. If the
+/// topic does not exist, an administrator's event creates it, and any other user gets a conflict.
 /// </summary>
 /// <param name="Subject">The text that readers' filters match, such as <c>disk/full</c>.</param>
 /// <param name="Publisher">The name that the client gives itself.</param>
-/// <param name="Priority">From 0, the highest, to 3. A full topic drops its oldest event of the lowest priority.</param>
+/// <param name="Priority">
+/// From 0, the highest, to 3. A full topic drops its oldest event of the lowest priority.
+/// </param>
 /// <param name="Retention">The event is dropped after this time; absent to keep it while there is room.</param>
-/// <param name="Once">An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.</param>
+/// <param name="Once">
+/// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
+/// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 /// <param name="Bytes">A binary payload that the event carries instead of a text.</param>
@@ -36,7 +41,9 @@ public sealed partial record PublishEvent(
 /// <summary>A client opens or changes a topic. A <see cref="StateChanged"/> answers it.</summary>
 /// <param name="Cursor">The name under which the cluster remembers how far a reader has come; empty for none.</param>
 /// <param name="Number">The number of an event; absent for the last one that was published.</param>
-/// <param name="Once">An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.</param>
+/// <param name="Once">
+/// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
+/// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 [Wire(26, 17), Since(2), ReleasedAt(2)]
@@ -70,7 +77,10 @@ public sealed partial record UseTopic(
 /// <summary>The operations of a <c>UseTopic</c> request.</summary>
 public enum TopicAct
 {
-    /// <summary>Answers with the event number after which to read. If a cursor is named, that is the cursor's position, and a new cursor is created.</summary>
+    /// <summary>
+    /// Answers with the event number after which to read. If a cursor is named, that is the cursor's position, and a
+    /// new cursor is created.
+    /// </summary>
     Open,
 
     /// <summary>Moves the cursor forward to the event.</summary>
@@ -86,7 +96,9 @@ public enum TopicAct
     Remove,
 
     /// <summary>
-    /// Answers with the generation of the topic that currently has the name. A request that carries this generation refers to that same topic, even after it was unlinked. A request without a generation refers to whichever topic has the name.
+    /// Answers with the generation of the topic that currently has the name. A request that carries this generation
+    /// refers to that same topic, even after it was unlinked. A request without a generation refers to whichever topic
+    /// has the name.
     /// </summary>
     Bind,
 

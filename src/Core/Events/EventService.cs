@@ -178,7 +178,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             _common?.Add(_nodes.JudgementOf(judged.Peer));
     }
 
-    /// <summary>Confirms a lasting event, or submits it again if the outcome is unknown. Its id prevents a duplicate.</summary>
+    /// <summary>
+    /// Confirms a lasting event, or submits it again if the outcome is unknown. Its id prevents a duplicate.
+    /// </summary>
     private void OnLastingEventDone(LastingEvent lasting, StateOutcome outcome, Effects effects)
     {
         if (outcome == StateOutcome.Unknown) Keep(lasting, effects);
@@ -207,8 +209,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
             case PublishEvent publish:
-                // Add two seconds, because the date and the retention are both truncated and the event must not expire early. Zero means that it never expires.
-                var until = publish.Retention is { } retention ? _now + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
+                // Add two seconds, because the date and the retention are both truncated and the event must not expire
+                // early. Zero means that it never expires.
+                var until =
+                    publish.Retention is { } retention ? _now + retention.Ticks / TimeSpan.TicksPerSecond + 2 : 0;
                 var header = new EventHeader(
                     publish.Subject, publish.Publisher, publish.Priority, _now, until, Node: null, publish.Generation,
                     IsBinary: publish.Bytes is not null, Reference: publish.Reference,

@@ -11,7 +11,9 @@ internal sealed class GroupSizes
     private const int MaxGroups = 50_000;
 
     /// <summary>
-    /// An entry whose size has been published is forgotten only after this many further group changes. The reason is that a group may go from size A to B and back to A. The first line for A then matches the current size, although two more lines are still to come.
+    /// An entry whose size has been published is forgotten only after this many further group changes. The reason is
+    /// that a group may go from size A to B and back to A. The first line for A then matches the current size, although
+    /// two more lines are still to come.
     /// </summary>
     private const int Kept = 3 * Topics.MaxEvents;
 

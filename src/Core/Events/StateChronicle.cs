@@ -78,7 +78,8 @@ internal static class StateChronicle
     private static void Follow(StateEditor state, string key, string prefix, int count)
     {
         Invariant.That(!key.StartsWith(prefix, StringComparison.Ordinal));
-        // An entry that is empty and held by a client without being exclusive only marks that client's presence. Only its creation and removal are of interest to a reader.
+        // An entry that is empty and held by a client without being exclusive only marks that client's presence. Only
+        // its creation and removal are of interest to a reader.
         var lines =
             from change in state.Changes.Take(count)
             where change.Key.StartsWith(prefix, StringComparison.Ordinal)

@@ -65,7 +65,9 @@ internal sealed class TopicCopy(ComponentContext context)
         return new EventsTold(lost, responses, last);
     }
 
-    /// <summary>Returns the events after a number, merging the entries and the audit records in the order of their numbers.</summary>
+    /// <summary>
+    /// Returns the events after a number, merging the entries and the audit records in the order of their numbers.
+    /// </summary>
     private IEnumerable<KeptEvent> After(ulong last)
     {
         var records = Trail?.After(last) ?? [];

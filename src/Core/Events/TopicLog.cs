@@ -18,7 +18,8 @@ internal sealed class TopicLog
     private readonly string _key;
     private readonly int[] _kept;
 
-    // For each priority: the event number at which the search for its oldest event resumes. Null until a search is recorded.
+    // For each priority: the event number at which the search for its oldest event resumes. Null until a search is
+    // recorded.
     private ulong[]? _oldest;
     private ulong _last;
     private bool _isRemoved;
@@ -131,7 +132,10 @@ internal sealed class TopicLog
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 
-    /// <summary>Drops events until the topic is below its limit and the state has the given room. A lack of room alone evicts nothing while the topic's reserve suffices for the new event's bytes.</summary>
+    /// <summary>
+    /// Drops events until the topic is below its limit and the state has the given room. A lack of room alone evicts
+    /// nothing while the topic's reserve suffices for the new event's bytes.
+    /// </summary>
     private void Evict(EventHeader header, int bytes, int room, bool isChronicle)
     {
         for (var count = _kept.Sum(); count > 0; count = _kept.Sum())
@@ -186,7 +190,9 @@ internal sealed class TopicLog
         _state.Remove(entry.Key);
     }
 
-    /// <summary>Writes the topic's head if it has changed, and returns a successful result that carries the number.</summary>
+    /// <summary>
+    /// Writes the topic's head if it has changed, and returns a successful result that carries the number.
+    /// </summary>
     private StateResult Save(ulong number, bool isCreated = false)
     {
         Invariant.That(number <= _last);

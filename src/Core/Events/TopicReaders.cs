@@ -97,7 +97,9 @@ internal sealed class TopicReaders(ComponentContext context)
         effects.Answer(reader.Read.Call, answer);
     }
 
-    /// <summary>Returns the answer with the earliest event, cut off before the first event of any other answer.</summary>
+    /// <summary>
+    /// Returns the answer with the earliest event, cut off before the first event of any other answer.
+    /// </summary>
     private static EventsTold Earliest(List<(string Key, EventsTold Told)> update)
     {
         update.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));

@@ -20,7 +20,10 @@ public static class Topics
     /// <summary>The topic that reports each view with quorum, once a client has opened it.</summary>
     public const string Membership = ClusterEntry.Prefix + "membership";
 
-    /// <summary>The topic that reports each new set of members with quorum, with their incarnations. The number of an event is the sequence number of that membership.</summary>
+    /// <summary>
+    /// The topic that reports each new set of members with quorum, with their incarnations. The number of an event is
+    /// the sequence number of that membership.
+    /// </summary>
     public const string Lives = ClusterEntry.Prefix + "lives";
 
     /// <summary>The topic that reports the liveness of the nodes, as the coordinator sees it.</summary>

@@ -44,7 +44,9 @@ public static class ClientFrames
         return writer.Written;
     }
 
-    /// <summary>Returns the length of the frame that begins with this header; null if it exceeds <paramref name="most"/>.</summary>
+    /// <summary>
+    /// Returns the length of the frame that begins with this header; null if it exceeds <paramref name="most"/>.
+    /// </summary>
     public static int? LengthOf(ReadOnlySpan<byte> header, int most)
     {
         var length = BinaryPrimitives.ReadUInt32BigEndian(header);

@@ -11,7 +11,9 @@ public sealed class Codec : IMessageReader
     // Indexed by tag.
     private readonly WireForm?[] _forms;
 
-    /// <exception cref="CompositionFault">Two types have the same tag, or a type's tag is outside the family of its component.</exception>
+    /// <exception cref="CompositionFault">
+    /// Two types have the same tag, or a type's tag is outside the family of its component.
+    /// </exception>
     public Codec(IReadOnlyList<ComponentKind> kinds)
     {
         _forms = new WireForm?[(kinds.Max(kind => kind.Family) + 1) * WireForm.FamilySize];

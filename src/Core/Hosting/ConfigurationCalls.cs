@@ -89,7 +89,10 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
 
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
-/// <summary>Stores beside the cluster file which cluster and generation it belongs to. The next start reads that as <see cref="Started.Evidence"/>, even if the data directory is lost.</summary>
+/// <summary>
+/// Stores beside the cluster file which cluster and generation it belongs to. The next start reads that as
+/// <see cref="Started.Evidence"/>, even if the data directory is lost.
+/// </summary>
 internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationCall(Id)
 {
     /// <summary>
@@ -110,7 +113,9 @@ internal enum FileState
     Edited,
     Unreadable,
 
-    /// <summary>The node runs a revision whose files could not be written yet (<see cref="InstallRevision.MayWriteLater"/>).</summary>
+    /// <summary>
+    /// The node runs a revision whose files could not be written yet (<see cref="InstallRevision.MayWriteLater"/>).
+    /// </summary>
     Unwritten,
 }
 

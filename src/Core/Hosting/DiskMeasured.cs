@@ -46,7 +46,8 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
         var fullFiles = fullFactor * Math.Min(Files / 64, 64);
         if (!HasReserve || IsBelow(fullBytes, fullFiles)) return DiskLevel.Full;
 
-        // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes a quarter more.
+        // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes a quarter
+        // more.
         var lowQuarters = before == DiskLevel.Roomy ? 4 : 5;
         var lowBytes = lowQuarters * Math.Min(Bytes / 10, 2L << 30) / 4;
         var lowFiles = lowQuarters * Math.Min(Files / 10, 10_000) / 4;

@@ -18,7 +18,10 @@ internal sealed record EditOutNode(long Id, Payload Content, string Node) : Edit
 /// <param name="PreviousKey">Empty for none.</param>
 internal sealed record EditKeys(long Id, Payload Content, string Key, string PreviousKey) : EditFile(Id, Content);
 
-/// <summary>Copies the modes that commands have set, such as <c>maintenance-mode</c>, from the running file. A mode that <c>Content</c> names itself is left alone.</summary>
+/// <summary>
+/// Copies the modes that commands have set, such as <c>maintenance-mode</c>, from the running file. A mode that
+/// <c>Content</c> names itself is left alone.
+/// </summary>
 internal sealed record KeepModes(long Id, Payload Content, Payload Running) : EditFile(Id, Content);
 
 /// <param name="Error">Empty if the edit succeeded.</param>

@@ -10,14 +10,17 @@ namespace Ocf.Hosting;
 /// <param name="Self">The node that the store belongs to.</param>
 /// <param name="Members">The names of all nodes by their numbers, as this incarnation knows them; "" for a gap.</param>
 /// <param name="HadOtherNodes">The cluster has had other nodes since this store began.</param>
-/// <param name="FirstLife">The incarnation in which this store was created, or in which it reached protocol level 2.</param>
+/// <param name="FirstLife">
+/// The incarnation in which this store was created, or in which it reached protocol level 2.
+/// </param>
 [Wire(0, 32)]
 public sealed partial record BootRecord(
     ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,
     [Since(2)] bool HadOtherNodes = false, [Since(2)] ulong FirstLife = 0) : Record;
 
 /// <summary>
-/// The generation of the next incarnation. Once a component has written this record, the host steps no other component, so that nothing acts for the previous generation while the write is under way.
+/// The generation of the next incarnation. Once a component has written this record, the host steps no other component,
+/// so that nothing acts for the previous generation while the write is under way.
 /// </summary>
 [Wire(40, 33), Since(FeatureLevel.Generations)]
 internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
@@ -38,10 +41,13 @@ internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;
 
 /// <summary>
-/// The cluster's newest report about this node's stage, such as learner or removed. A removed node stands down at each start.
+/// The cluster's newest report about this node's stage, such as learner or removed. A removed node stands down at each
+/// start.
 /// </summary>
 /// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
-/// <param name="Revision">The revision in the report; zero if the node has left for a removal that was not committed yet.</param>
+/// <param name="Revision">
+/// The revision in the report; zero if the node has left for a removal that was not committed yet.
+/// </param>
 /// <param name="Position">The position in the report.</param>
 [Wire(40, 35), Since(FeatureLevel.Stages)]
 internal sealed partial record StageRecord(NodeStage Stage, ulong Generation, ulong Revision, ulong Position)

@@ -26,7 +26,9 @@ internal static class Incarnations
     /// </summary>
     public static bool IsPlausible(ulong incarnation) => incarnation < 2 * Max;
 
-    /// <summary>Returns the number that the wall clock suggests: the count of <see cref="Unit"/>s since 2020, at least 1.</summary>
+    /// <summary>
+    /// Returns the number that the wall clock suggests: the count of <see cref="Unit"/>s since 2020, at least 1.
+    /// </summary>
     /// <param name="milliseconds">The wall clock in milliseconds since 1970.</param>
     public static ulong ByClock(long milliseconds) =>
         (ulong)Math.Clamp((milliseconds - Year2020) / (Unit.Ticks / TimeSpan.TicksPerMillisecond), 1, Max / 2);

@@ -26,7 +26,10 @@ internal sealed partial record KeyStep(
 /// <summary>What a machine reports after a <see cref="KeyStep"/>.</summary>
 /// <param name="Error">Empty if the step succeeded.</param>
 /// <param name="Arbiters">The arbiters that have accepted the node's current keys, as <c>HOST:PORT</c>.</param>
-/// <param name="PublicKey">The key to which a new cluster key is encrypted for this node. The matching private key exists only in the node's memory, until the rotation ends.</param>
+/// <param name="PublicKey">
+/// The key to which a new cluster key is encrypted for this node. The matching private key exists only in the node's
+/// memory, until the rotation ends.
+/// </param>
 /// <param name="IsTransient">The error may end by itself.</param>
 [Wire, Since(FeatureLevel.KeyRotation)]
 internal sealed partial record KeyResult(
@@ -51,5 +54,7 @@ internal sealed record RetiredKeyRead(long Id, Payload Key) : Reply(Id);
 internal sealed record MakeKey(long Id, string Present, ulong Revision, IReadOnlyList<Payload> Receivers)
     : ConfigurationCall(Id);
 
-/// <summary>The reply to <see cref="MakeKey"/>: the name of the new key file, and the encrypted key for each receiver.</summary>
+/// <summary>
+/// The reply to <see cref="MakeKey"/>: the name of the new key file, and the encrypted key for each receiver.
+/// </summary>
 internal sealed record KeyMade(long Id, string File, IReadOnlyList<Payload> Envelopes, string Error = "") : Reply(Id);

@@ -29,7 +29,9 @@ public sealed class NodeHost
     /// </summary>
     public const int MaxHeld = 4096;
 
-    /// <summary>The most steps that one input may cause. More would mean that events raise each other forever.</summary>
+    /// <summary>
+    /// The most steps that one input may cause. More would mean that events raise each other forever.
+    /// </summary>
     private const int MaxCascade = 1_000_000;
 
     private readonly Stack _stack;
@@ -90,7 +92,10 @@ public sealed class NodeHost
     /// <inheritdoc cref="Started.Evidence"/>
     internal Evidence Evidence { get; init; }
 
-    /// <summary>If peers have refused the last incarnation, the number that they remember (<see cref="IncarnationRefused.Last"/>); otherwise zero.</summary>
+    /// <summary>
+    /// If peers have refused the last incarnation, the number that they remember
+    /// (<see cref="IncarnationRefused.Last"/>); otherwise zero.
+    /// </summary>
     internal ulong RefusedUpTo { get; init; }
 
     /// <summary>Zero before the start, and if the store is refused.</summary>
@@ -404,7 +409,10 @@ public sealed class NodeHost
         else Halt("the disk has not answered for so long that the node can keep no more promises");
     }
 
-    /// <summary>Carries out a held effect whose write is now durable. An effect that was held for longer than its component allowed goes back to that component instead.</summary>
+    /// <summary>
+    /// Carries out a held effect whose write is now durable. An effect that was held for longer than its component
+    /// allowed goes back to that component instead.
+    /// </summary>
     private void Release(in HeldEffect held)
     {
         var effect = held.Effect;

@@ -153,7 +153,8 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
 
     /// <summary>
     /// The fencing token of the instance: greater than that of every instance that was started or promoted before.
-    /// Storage that has seen a greater token can refuse requests that carry this one. Zero if this incarnation of the node has not started the instance.
+    /// Storage that has seen a greater token can refuse requests that carry this one. Zero if this incarnation of the
+    /// node has not started the instance.
     /// </summary>
     public ulong Token { get; init; }
 

@@ -10,7 +10,9 @@ public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
     IPinger Pinger)
 {
-    /// <summary>Optional. Without this port the node applies no revision by itself, and answers no request about revisions.</summary>
+    /// <summary>
+    /// Optional. Without this port the node applies no revision by itself, and answers no request about revisions.
+    /// </summary>
     internal IClusterFile? ClusterFile { get; init; }
 
     /// <summary>Optional. Without this port no arbiter or quorum disk ever answers.</summary>

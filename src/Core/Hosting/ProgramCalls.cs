@@ -5,7 +5,8 @@ namespace Ocf.Hosting;
 /// <summary>
 /// The node's side of one client connection (paper 3.3.2), in both simulation and production. It authorises and admits
 /// the client's requests, and queues its answers. Open calls and queued answers are both bounded, so the node never
-/// waits for a client: if the client reads too slowly, the call is lost and the client is notified. Each queued answer counts against a quota, which public names call a "room".
+/// waits for a client: if the client reads too slowly, the call is lost and the client is notified. Each queued answer
+/// counts against a quota, which public names call a "room".
 /// </summary>
 /// <param name="session">Identifies the connection within one incarnation of the node.</param>
 /// <param name="access">What the user of the client may do; nothing if it is null.</param>
@@ -207,7 +208,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return Drop(call, isLost: true);
     }
 
-    /// <summary>Ends a call before its last answer. Returns the event for the components; null if it was not open.</summary>
+    /// <summary>
+    /// Ends a call before its last answer. Returns the event for the components; null if it was not open.
+    /// </summary>
     private CallEnded? Drop(ulong call, bool isLost)
     {
         _spent = Math.Max(_spent, call);

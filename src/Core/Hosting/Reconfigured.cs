@@ -8,7 +8,8 @@ namespace Ocf.Hosting;
 /// configuration is on disk. All components receive it before any event that is raised in response.
 /// </summary>
 /// <param name="Next">
-/// The new configuration. It changes no setting that is fixed for an incarnation (<see cref="ComponentKind.KeepsForLife"/>), and includes every member of the view.
+/// The new configuration. It changes no setting that is fixed for an incarnation
+/// (<see cref="ComponentKind.KeepsForLife"/>), and includes every member of the view.
 /// </param>
 /// <param name="Date">In seconds since 1970, as the clock of the machine has it now.</param>
 public sealed record Reconfigured(ClusterConfiguration Next, long Date) : Event;

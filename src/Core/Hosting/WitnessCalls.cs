@@ -46,7 +46,8 @@ internal sealed record QuorumDiskCall(long Id, string Device, ulong Identity, Pa
 /// <summary>The result of a <see cref="QuorumDiskCall"/>.</summary>
 /// <param name="Identity">The random number that the disk got when it was initialised; zero if the call failed.</param>
 /// <param name="Sectors">
-/// The sectors by node index, including those of removed nodes. A sector that was never written is empty or missing. A damaged sector fails the call.
+/// The sectors by node index, including those of removed nodes. A sector that was never written is empty or missing. A
+/// damaged sector fails the call.
 /// </param>
 /// <param name="Fault">Why the call has failed, for people.</param>
 internal sealed record QuorumDiskReply(long Id, ulong Identity, IReadOnlyList<Payload> Sectors, string Fault = "")

@@ -40,7 +40,9 @@ public abstract record ClientRequest : Message
     /// </summary>
     public string Caller { get; init; } = "";
 
-    /// <summary>The request as a text for the audit trail, without secrets; null unless it is an operator's command.</summary>
+    /// <summary>
+    /// The request as a text for the audit trail, without secrets; null unless it is an operator's command.
+    /// </summary>
     internal virtual string? Audited => null;
 }
 

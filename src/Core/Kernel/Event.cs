@@ -70,7 +70,9 @@ public abstract record Record : Event
     /// <summary>Distinguishes records of one kind, such as by node number or log position.</summary>
     public virtual ulong Key => 0;
 
-    /// <summary>Whether a message that <see cref="Message.Overtakes"/> may leave before this record is durable.</summary>
+    /// <summary>
+    /// Whether a message that <see cref="Message.Overtakes"/> may leave before this record is durable.
+    /// </summary>
     internal virtual bool MayBeOvertaken => false;
 
     public abstract void Encode(WireWriter writer);
@@ -142,7 +144,9 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>The cluster's generation; null until the cluster is recovered or restored.</summary>
     internal ClusterGeneration? Generation { get; init; }
 
-    /// <summary>What the store has recorded about earlier views; null on an empty store, and on a remote node.</summary>
+    /// <summary>
+    /// What the store has recorded about earlier views; null on an empty store, and on a remote node.
+    /// </summary>
     internal IViewHistory? History { get; init; }
 
     /// <summary>Random bits of this incarnation.</summary>

@@ -1,7 +1,9 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// Something that an administrator should know or fix, made by a <see cref="FindingKind"/>. Programs read its code, subject and arguments. <c>Text</c> and <c>Remedy</c> are for people, and are sent along because a reader may not know the kind.
+/// Something that an administrator should know or fix, made by a <see cref="FindingKind"/>. Programs read its code,
+/// subject and arguments. <c>Text</c> and <c>Remedy</c> are for people, and are sent along because a reader may not
+/// know the kind.
 /// </summary>
 /// <param name="Node">
 /// The node that reports the finding, or to which it applies; empty if it concerns no single node.
@@ -77,7 +79,9 @@ internal enum FindingForm
     /// <summary>The text follows the name of the node and a colon.</summary>
     Clause,
 
-    /// <summary>The finding is derived from the reports of all members, and its text stands alone, as in "resource down".</summary>
+    /// <summary>
+    /// The finding is derived from the reports of all members, and its text stands alone, as in "resource down".
+    /// </summary>
     OfCluster,
 }
 

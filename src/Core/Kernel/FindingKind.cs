@@ -3,9 +3,13 @@ using System.Text;
 namespace Ocf.Kernel;
 
 /// <summary>
-/// The declaration of a <see cref="Finding"/>: a static field beside the code that detects the finding. There is no central list. Every output of the status shows what an <see cref="IInspected"/> component yields, and the manual's table is generated from these fields.
+/// The declaration of a <see cref="Finding"/>: a static field beside the code that detects the finding. There is no
+/// central list. Every output of the status shows what an <see cref="IInspected"/> component yields, and the manual's
+/// table is generated from these fields.
 /// </summary>
-/// <param name="code">The stable identifier. Alert rules and scripts use it, so it never changes once it is released.</param>
+/// <param name="code">
+/// The stable identifier. Alert rules and scripts use it, so it never changes once it is released.
+/// </param>
 /// <param name="wording">
 /// The template of the text. Each <c>{name}</c> stands for an argument, and <c>{remedy}</c> for the remedy.
 /// </param>

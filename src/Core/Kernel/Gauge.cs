@@ -11,7 +11,9 @@ internal sealed record Gauge(string Component, string Key)
 {
     public StatusValue Of(long number) => new(Key, number);
 
-    /// <summary>Returns the gauge's value in a status section; null if the component is absent, or does not report it.</summary>
+    /// <summary>
+    /// Returns the gauge's value in a status section; null if the component is absent, or does not report it.
+    /// </summary>
     public long? In(StatusSection? section) => section?.NumberOf(Key);
 
     public long? In(IEnumerable<StatusSection> sections) =>

@@ -14,6 +14,8 @@ internal interface IInspected : IReported
 
 internal static class Inspections
 {
-    /// <summary>Returns the texts of the findings, which is the form that the public <see cref="IReported.Warnings"/> needs.</summary>
+    /// <summary>
+    /// Returns the texts of the findings, which is the form that the public <see cref="IReported.Warnings"/> needs.
+    /// </summary>
     public static IEnumerable<string> Texts(this IInspected component) => component.Findings.Select(each => each.Text);
 }

@@ -64,7 +64,9 @@ internal static class Secrets
         return end == 0 ? text : masked.Append(text[end..]).ToString();
     }
 
-    /// <summary>Scans the text word by word, and yields each password that follows a URL scheme or a telling name.</summary>
+    /// <summary>
+    /// Scans the text word by word, and yields each password that follows a URL scheme or a telling name.
+    /// </summary>
     private static IEnumerable<Range> Find(string text)
     {
         for (var at = 0; at < text.Length; at++)
@@ -79,7 +81,9 @@ internal static class Secrets
         }
     }
 
-    /// <summary>Finds the password in a URL such as <c>postgres://user:password@host</c>, whose scheme ends at the index.</summary>
+    /// <summary>
+    /// Finds the password in a URL such as <c>postgres://user:password@host</c>, whose scheme ends at the index.
+    /// </summary>
     private static Range? AfterScheme(string text, int at)
     {
         if (!text.AsSpan(at).StartsWith("://")) return null;
@@ -91,7 +95,10 @@ internal static class Secrets
         return hasPassword ? (start + colon + 1)..(start + host) : null;
     }
 
-    /// <summary>Finds the password after a name that ends at the index, as in <c>password=x</c>, <c>password = 'x y'</c> and <c>--password x</c>.</summary>
+    /// <summary>
+    /// Finds the password after a name that ends at the index, as in <c>password=x</c>, <c>password = 'x y'</c> and
+    /// <c>--password x</c>.
+    /// </summary>
     private static Range? AfterName(string text, string name, int at)
     {
         if (!IsPassword(name) && !EndsWithAny(name, Abbreviations)) return null;
@@ -133,7 +140,9 @@ internal static class Secrets
 
     private static bool IsAddress(string text) => text.Split('.') is { Length: 4 } parts && parts.All(IsNumber);
 
-    /// <summary>Whether the text is a number of up to five digits, with a unit of up to two letters, such as <c>500ms</c>.</summary>
+    /// <summary>
+    /// Whether the text is a number of up to five digits, with a unit of up to two letters, such as <c>500ms</c>.
+    /// </summary>
     private static bool IsAmount(string text)
     {
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();

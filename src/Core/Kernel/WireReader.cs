@@ -38,7 +38,9 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     /// <summary>Read to the end without a fault.</summary>
     public readonly bool IsComplete => !Failed && IsAtEnd;
 
-    /// <summary>Reads the key of the next field, which has its number and its wire type. Returns zero at the end.</summary>
+    /// <summary>
+    /// Reads the key of the next field, which has its number and its wire type. Returns zero at the end.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public uint Key()
     {
@@ -74,7 +76,9 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         }
     }
 
-    /// <summary>Reads a varint: seven bits in each byte, lowest first, with the high bit set in all but the last byte.</summary>
+    /// <summary>
+    /// Reads a varint: seven bits in each byte, lowest first, with the high bit set in all but the last byte.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong UInt()
     {
@@ -238,7 +242,9 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         _rest = default;
     }
 
-    /// <summary>Counts the elements of the list field whose key has just been read, without consuming any bytes.</summary>
+    /// <summary>
+    /// Counts the elements of the list field whose key has just been read, without consuming any bytes.
+    /// </summary>
     private int CountElements(uint first, bool numbers)
     {
         var ahead = this;

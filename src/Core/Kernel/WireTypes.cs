@@ -10,7 +10,9 @@ public interface IPacked<TSelf>
     static abstract bool TryUnpack(ulong packed, out TSelf value);
 }
 
-/// <summary>A type that can be embedded in a message. The implementation is generated; see <see cref="WireAttribute"/>.</summary>
+/// <summary>
+/// A type that can be embedded in a message. The implementation is generated; see <see cref="WireAttribute"/>.
+/// </summary>
 public interface IWirePart<TSelf>
     where TSelf : IWirePart<TSelf>
 {

@@ -225,7 +225,9 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         HandleOwnMessages(effects);
     }
 
-    /// <summary>Handles the requests and decisions that this node has addressed to itself, until none is left.</summary>
+    /// <summary>
+    /// Handles the requests and decisions that this node has addressed to itself, until none is left.
+    /// </summary>
     private void HandleOwnMessages(Effects effects)
     {
         while (_term is { } term && _post.TryTakeOwn(out var orders, out var update))
@@ -242,7 +244,8 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         _post.Clear();
         _releases.OnNewView(effects);
         _search.Begin(view.Id, _node.Configuration.Timing.Join);
-        // A node that leaves, or whose lease has ended, passes on no values: the others may have granted locks without it.
+        // A node that leaves, or whose lease has ended, passes on no values: the others may have granted locks without
+        // it.
         var legacy = _clients.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
@@ -316,7 +319,9 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
         }
     }
 
-    /// <summary>Checks each message of the current view before its handler runs, and reports the sender of a bad one.</summary>
+    /// <summary>
+    /// Checks each message of the current view before its handler runs, and reports the sender of a bad one.
+    /// </summary>
     private bool Admits(NodeId from, LockMessage message, LockTerm term, Effects effects)
     {
         var view = term.View;

@@ -139,7 +139,9 @@ internal sealed class LockTerm(
 
     private IReadOnlyList<LockWait> Waits() => [.. Master.Waits.Take(WaitsTold.MaxWaits)];
 
-    /// <summary>Describes this node's locks for the deadlock search. If not all fit, those that wait or block come first.</summary>
+    /// <summary>
+    /// Describes this node's locks for the deadlock search. If not all fit, those that wait or block come first.
+    /// </summary>
     private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks, Instant now) =>
     [
         .. locks.Where(own => own.Pending is not null || IsOfTransaction(own))

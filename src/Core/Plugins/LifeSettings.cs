@@ -61,7 +61,9 @@ public static class LifeSettings
         one.Names.Any(name => one.FindNode(name) is { } node && other.FindNode(name) != node
             && (other.AllNodes.Contains(node) || other.FindNode(name) is not null));
 
-    /// <summary>Returns the differing settings that need a restart under the stricter rules of protocol level 2.</summary>
+    /// <summary>
+    /// Returns the differing settings that need a restart under the stricter rules of protocol level 2.
+    /// </summary>
     private static IReadOnlyList<string> AtLevelTwo(ClusterConfiguration now, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
@@ -81,7 +83,10 @@ public static class LifeSettings
         PairRules.HalfHasQuorum(one) || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
         || !new Votes(one.Nodes).IsMajority(other.MemberNodes);
 
-    /// <summary>Adds the paths of the settings that need a restart, among those of the first configuration that the second lacks or has with another value. <c>KeepsForLife</c> says that a component reads a setting only once per incarnation.</summary>
+    /// <summary>
+    /// Adds the paths of the settings that need a restart, among those of the first configuration that the second lacks
+    /// or has with another value. <c>KeepsForLife</c> says that a component reads a setting only once per incarnation.
+    /// </summary>
     private static void AddKept(
         ClusterConfiguration one, ClusterConfiguration other, bool keepsNodes, SortedSet<string> paths)
     {

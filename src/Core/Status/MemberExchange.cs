@@ -16,7 +16,9 @@ internal sealed class MemberExchange(ManagerView view)
     // The members that were asked in this view and have not answered, and when they may be asked again.
     private (ViewId View, NodeSet Nodes, Instant Until) _awaited;
 
-    /// <summary>How many reports have arrived. Each report is stamped with this count, so a value of it marks a point in time.</summary>
+    /// <summary>
+    /// How many reports have arrived. Each report is stamped with this count, so a value of it marks a point in time.
+    /// </summary>
     public long Arrivals { get; private set; }
 
     private NodeSet Peers =>

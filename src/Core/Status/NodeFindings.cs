@@ -97,7 +97,9 @@ internal sealed class NodeFindings(HostFacts host)
         select PeerImpaired.About(peer.Node, $"{(peer.IsHeard ? "impaired but " : "")}{peer.Verdict}"));
 
     /// <summary>
-    /// Selects a limited number of findings to send to another member, in their original order. The first finding of each code is chosen before the second of any, so ten unreachable fence devices do not hide that fencing is disarmed.
+    /// Selects a limited number of findings to send to another member, in their original order. The first finding of
+    /// each code is chosen before the second of any, so ten unreachable fence devices do not hide that fencing is
+    /// disarmed.
     /// </summary>
     public IReadOnlyList<Finding> Report(NodeSet members, int most)
     {

@@ -280,7 +280,9 @@ public sealed class StatusBuilder
                     EndOf(group.Id, banned: null));
     }
 
-    /// <summary>Returns when an operator's ban from that node expires, or the move if the node is null. Zero means never.</summary>
+    /// <summary>
+    /// Returns when an operator's ban from that node expires, or the move if the node is null. Zero means never.
+    /// </summary>
     private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes
         .Where(each => each.Group == group && each.Banned == banned)
         .Select(each => (_manager as IPlanningManager)?.Countdowns.EndOf(each) ?? each.Until).FirstOrDefault();

@@ -17,7 +17,8 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
-    // Each request is queued with the counts of query rounds and of findings reports at its arrival. Only later ones may answer it.
+    // Each request is queued with the counts of query rounds and of findings reports at its arrival. Only later ones
+    // may answer it.
     private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
 
     public MemberExchange Exchange { get; } = new(view);
@@ -47,7 +48,10 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
         if (_waiting.Count > 0) effects.After(timeout, new StatusOverdue());
     }
 
-    /// <summary>Answers a request for selected resources without asking other members, unless one of those resources is promoted here, or runs here and is not an anonymous clone.</summary>
+    /// <summary>
+    /// Answers a request for selected resources without asking other members, unless one of those resources is promoted
+    /// here, or runs here and is not an anonymous clone.
+    /// </summary>
     private bool TryAnswerLocally(Instant now, HostedRequest request, Effects effects)
     {
         if (request is not GetStatus { Only.Count: > 0 } selection) return false;
@@ -88,7 +92,10 @@ internal sealed class StatusCalls(ManagerView view, ClusterOverview snapshot, Co
     private static GetStatus? StatusIn(HostedRequest request) =>
         (request as GetHealthFacts)?.Status ?? request as GetStatus;
 
-    /// <summary>Whether the reports of all members are complete, and newer than that round. The head of the view, which is its coordinator, needs no query.</summary>
+    /// <summary>
+    /// Whether the reports of all members are complete, and newer than that round. The head of the view, which is its
+    /// coordinator, needs no query.
+    /// </summary>
     private bool HasReportsAfter(long round) => snapshot.IsWhole && (view.IsHead || snapshot.Rounds > round);
 
     private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)

@@ -12,7 +12,9 @@ internal sealed class ReplicationLogin(string password)
 {
     public const string Role = "ocf_replicator";
 
-    /// <summary>Ends each line that the agent adds to <c>pg_hba.conf</c>, so that it can replace those lines later.</summary>
+    /// <summary>
+    /// Ends each line that the agent adds to <c>pg_hba.conf</c>, so that it can replace those lines later.
+    /// </summary>
     private const string Mark = " # by Ocf";
 
     private readonly string _verifier = VerifierOf(Encoding.UTF8.GetBytes(password));
@@ -60,7 +62,9 @@ internal sealed class ReplicationLogin(string password)
     /// Creates or corrects the replication role on a primary. The granted functions are those that the manual of
     /// <c>pg_rewind</c> lists, and one for <see cref="WalFetch"/>.
     /// </summary>
-    /// <param name="isSuperuser">Makes the role a superuser. Set only while a rewind needs a reserved connection.</param>
+    /// <param name="isSuperuser">
+    /// Makes the role a superuser. Set only while a rewind needs a reserved connection.
+    /// </param>
     public void KeepRole(Func<string, List<string[]>> query, bool isSuperuser = false)
     {
         var found = query($"""

@@ -29,8 +29,12 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
             """);
     }
 
-    /// <summary>Advances the primary's own slot to its last checkpoint, once all other slots have passed that checkpoint.</summary>
-    /// <param name="unarchived">The position from which the next primary may have to archive. The slot stops there.</param>
+    /// <summary>
+    /// Advances the primary's own slot to its last checkpoint, once all other slots have passed that checkpoint.
+    /// </summary>
+    /// <param name="unarchived">
+    /// The position from which the next primary may have to archive. The slot stops there.
+    /// </param>
     /// <returns>The position from which the standbys are to keep WAL.</returns>
     public string AdvanceOnPrimary(ulong unarchived)
     {
@@ -44,7 +48,9 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
             """)[^1][0];
     }
 
-    /// <summary>Advances the inactive slots to the position that the primary has published, but not past the replayed WAL.</summary>
+    /// <summary>
+    /// Advances the inactive slots to the position that the primary has published, but not past the replayed WAL.
+    /// </summary>
     public void AdvanceOnStandby(ulong keptFrom)
     {
         var target = $"least('{CopyWords.Lsn(keptFrom)}', pg_last_wal_replay_lsn())";

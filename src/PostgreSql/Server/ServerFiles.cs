@@ -23,7 +23,8 @@ internal static class ServerFiles
     }
 
     /// <summary>
-    /// Returns the text of the file; empty if it is missing or this user cannot read it. An unreadable file must not fail a stop, because a failed stop gets the node fenced.
+    /// Returns the text of the file; empty if it is missing or this user cannot read it. An unreadable file must not
+    /// fail a stop, because a failed stop gets the node fenced.
     /// </summary>
     public static string Peek(string path)
     {

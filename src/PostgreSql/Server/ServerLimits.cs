@@ -18,7 +18,10 @@ internal static partial class ServerLimits
 
     private static string Names => string.Join(", ", Limits.Select(each => $"'{each.Name}'"));
 
-    /// <summary>Returns the server arguments that raise each limit to the value in the control file. Without them, this standby refuses to replay its WAL.</summary>
+    /// <summary>
+    /// Returns the server arguments that raise each limit to the value in the control file. Without them, this standby
+    /// refuses to replay its WAL.
+    /// </summary>
     public static string[] Raised(ServerPaths paths)
     {
         var programs = new ServerPrograms(paths);
@@ -32,7 +35,10 @@ internal static partial class ServerLimits
         ];
     }
 
-    /// <summary>Returns the server argument that lets a recovery hold that many prepared transactions; none if the configured limit suffices.</summary>
+    /// <summary>
+    /// Returns the server argument that lets a recovery hold that many prepared transactions; none if the configured
+    /// limit suffices.
+    /// </summary>
     public static string[] RaisedFor(int preparedTransactions, ServerPaths paths)
     {
         const string name = "max_prepared_transactions";

@@ -41,7 +41,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string InHome(string name) => Path.Combine(Home, name);
 
-    /// <summary>Resolves the paths. A parameter wins; what it leaves open is derived from the installed layouts, newest version first.</summary>
+    /// <summary>
+    /// Resolves the paths. A parameter wins; what it leaves open is derived from the installed layouts, newest version
+    /// first.
+    /// </summary>
     /// <param name="root">A prefix for the system's folders.</param>
     public static ServerPaths Find(CopyContext context, string root = "")
     {
@@ -118,8 +121,8 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     /// <summary>
     /// Lists the known installation layouts on this machine. Red Hat's own package has no version in its paths, and is
-    /// listed with <c>AnyVersion</c>. A layout whose package was removed still counts if the agent has run it, because a stop
-    /// must find its server.
+    /// listed with <c>AnyVersion</c>. A layout whose package was removed still counts if the agent has run it, because
+    /// a stop must find its server.
     /// </summary>
     private static IEnumerable<(int Version, ServerPaths Paths)> Layouts(string root)
     {
@@ -176,7 +179,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .FirstOrDefault(each => (isSettled ? DataNamedAtTopOf(each) : DataNamedIn(each)) == data, own);
     }
 
-    /// <summary>Returns the <c>data_directory</c> that a configuration file or its includes set; null if there is no absolute one.</summary>
+    /// <summary>
+    /// Returns the <c>data_directory</c> that a configuration file or its includes set; null if there is no absolute
+    /// one.
+    /// </summary>
     private static string? DataNamedIn(string? config) =>
         config is null ? null : DataIn(ConfigurationText.Read(config));
 

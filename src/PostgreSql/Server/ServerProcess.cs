@@ -54,7 +54,9 @@ internal sealed partial record ServerProcess(int Id)
         .Where(each => each.Parent == postmaster).Select(each => new ServerProcess(each.Id))
         .ToLookup(each => each.Kind);
 
-    /// <summary>Returns the data directory of each keeper process of that resource on this machine, by process id.</summary>
+    /// <summary>
+    /// Returns the data directory of each keeper process of that resource on this machine, by process id.
+    /// </summary>
     public static Dictionary<int, string> KeepersOf(string resource)
     {
         Dictionary<int, string> keepers = [];
@@ -68,7 +70,9 @@ internal sealed partial record ServerProcess(int Id)
     public bool Signal(int signal) => Libc.Signal(Id, signal) == 0;
 
     /// <summary>
-    /// Signals the process until it has provably gone once through its main loop, and so has left the wait event that it showed. An earlier signal is no proof, since the process may not have been scheduled yet. It must fall asleep twice: it shows the event before it sleeps, so the first sleep may still belong to that event.
+    /// Signals the process until it has provably gone once through its main loop, and so has left the wait event that
+    /// it showed. An earlier signal is no proof, since the process may not have been scheduled yet. It must fall asleep
+    /// twice: it shows the event before it sleeps, so the first sleep may still belong to that event.
     /// </summary>
     public bool HasLooped()
     {

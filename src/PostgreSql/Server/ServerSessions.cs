@@ -6,7 +6,9 @@ namespace Ocf.PostgreSql;
 /// Holds the keeper's SQL session, and probes whether the server admits new ones. A login blocks while a catalog is
 /// locked, which on a standby may last until its promotion, so the probes run in the background.
 /// </summary>
-/// <param name="open">Opens a session with that timeout. If its second argument is true, the session is a WAL sender.</param>
+/// <param name="open">
+/// Opens a session with that timeout. If its second argument is true, the session is a WAL sender.
+/// </param>
 internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> open) : IDisposable
 {
     private static readonly TimeSpan ProbePause = TimeSpan.FromSeconds(5), RetryPause = TimeSpan.FromSeconds(1);
@@ -17,7 +19,9 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     private Task<SqlSession>? _probe;
     private string _lastRefusal = "";
 
-    /// <summary>When the first ping since the last answer began, as a <c>Stopwatch</c> timestamp; null after an answer.</summary>
+    /// <summary>
+    /// When the first ping since the last answer began, as a <c>Stopwatch</c> timestamp; null after an answer.
+    /// </summary>
     private long? _silentSince;
 
     /// <summary>Why the server admits no new session; empty if no refusal is known.</summary>

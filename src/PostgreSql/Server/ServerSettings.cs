@@ -11,7 +11,9 @@ namespace Ocf.PostgreSql;
 /// Generates the configuration file that the server starts with: first the agent's defaults, then an include of the
 /// operator's unchanged <c>postgresql.conf</c>, then the settings that replication depends on.
 /// </summary>
-/// <param name="Included">The operator's configuration file to include; see <see cref="OperatorSettings.Usable"/>.</param>
+/// <param name="Included">
+/// The operator's configuration file to include; see <see cref="OperatorSettings.Usable"/>.
+/// </param>
 /// <param name="Upstream">The connection string for the copy to stream from; empty for none.</param>
 /// <param name="Rule">
 /// The synchronous replication rule. A standby's rule names no real standby, so after a manual promotion no commit is
@@ -57,14 +59,22 @@ internal sealed partial record ServerSettings(
     public string Common { get; init; } = "";
 
     /// <summary>
-    /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of those slots get no WAL before the standbys on these nodes have it, or they would skip the changes that a new primary writes at the same positions.
+    /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of
+    /// those slots get no WAL before the standbys on these nodes have it, or they would skip the changes that a new
+    /// primary writes at the same positions.
     /// </summary>
     public NodeSet? Successors { get; init; }
 
-    /// <summary>Whether archiving is suspended; see <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL meanwhile.</summary>
+    /// <summary>
+    /// Whether archiving is suspended; see <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL
+    /// meanwhile.
+    /// </summary>
     public bool HoldsArchiving { get; init; }
 
-    /// <summary>The value of <c>synchronous_standby_names</c>. No standby is named <c>ocf_nobody</c>, so that name holds all commits.</summary>
+    /// <summary>
+    /// The value of <c>synchronous_standby_names</c>. No standby is named <c>ocf_nobody</c>, so that name holds all
+    /// commits.
+    /// </summary>
     public string StandbyNames => Rule.IsAlone ? ""
         : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
 

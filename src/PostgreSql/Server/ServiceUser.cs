@@ -11,7 +11,8 @@ namespace Ocf.PostgreSql;
 /// that they name.
 /// </summary>
 /// <remarks>
-/// Root stays the saved user id, so that the agent can still connect to the node's socket. The kernel drops the saved id in every program that is started.
+/// Root stays the saved user id, so that the agent can still connect to the node's socket. The kernel drops the saved
+/// id in every program that is started.
 /// </remarks>
 internal sealed partial class ServiceUser : IDisposable
 {

@@ -12,10 +12,14 @@ internal sealed class SettingsSurvey
     private static readonly string[] OfNode =
         ["listen_addresses", "cluster_name", "hba_file", "ident_file", "external_pid_file"];
 
-    /// <summary>What <c>Digest</c> compares, by setting name: the number of a limit, or else a hash of the value.</summary>
+    /// <summary>
+    /// What <c>Digest</c> compares, by setting name: the number of a limit, or else a hash of the value.
+    /// </summary>
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);
 
-    /// <param name="commonFile">The file with the settings of the cluster file; see <see cref="OperatorSettings.CommonFile"/>.</param>
+    /// <param name="commonFile">
+    /// The file with the settings of the cluster file; see <see cref="OperatorSettings.CommonFile"/>.
+    /// </param>
     public SettingsSurvey(Func<string, List<string[]>> query, ServerPaths paths, string commonFile)
     {
         var noted = ServerLimits.Noted(paths);
@@ -23,7 +27,8 @@ internal sealed class SettingsSurvey
         var lines = query("select lower(name), setting, sourcefile from pg_file_settings order by seqno")
             .FindAll(row => row[2] != paths.AutoConfig || !noted.Contains($"{row[0]}={row[1]}"));
         var limits = ServerLimits.Read(query, lines).ToList();
-        // The columns are the name, the value, whether a restart is pending, and whether the operator's files set a value other than the default.
+        // The columns are the name, the value, whether a restart is pending, and whether the operator's files set a
+        // value other than the default.
         var rows = query("""
             select name, reset_val, pending_restart, source = 'configuration file'
                 and reset_val is distinct from boot_val and sourcefile <> current_setting('config_file')

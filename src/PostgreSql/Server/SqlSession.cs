@@ -114,7 +114,11 @@ internal sealed class SqlSession : IDisposable
         _socket.Send(message, SocketFlags.None, out _);
     }
 
-    /// <summary>Reads messages until the server is ready for the next query. Each starts with a type byte and a four-byte length that includes itself. The types used here are ReadyForQuery (Z), DataRow (D), ErrorResponse (E) and Authentication (R), whose code zero means success.</summary>
+    /// <summary>
+    /// Reads messages until the server is ready for the next query. Each starts with a type byte and a four-byte length
+    /// that includes itself. The types used here are ReadyForQuery (Z), DataRow (D), ErrorResponse (E) and
+    /// Authentication (R), whose code zero means success.
+    /// </summary>
     private List<string[]> ReadRows()
     {
         var rows = new List<string[]>();
@@ -132,7 +136,9 @@ internal sealed class SqlSession : IDisposable
         throw fault ?? new IOException("the server does not answer");
     }
 
-    /// <summary>Reads exactly that many bytes. Returns null if the count is invalid, or the connection ends or times out.</summary>
+    /// <summary>
+    /// Reads exactly that many bytes. Returns null if the count is invalid, or the connection ends or times out.
+    /// </summary>
     private byte[]? Read(int count)
     {
         if (count is < 0 or > MaxMessage) return null;
@@ -147,7 +153,9 @@ internal sealed class SqlSession : IDisposable
         return bytes;
     }
 
-    /// <summary>Parses a two-byte column count, and then each column's four-byte length and text. NULL has the length -1.</summary>
+    /// <summary>
+    /// Parses a two-byte column count, and then each column's four-byte length and text. NULL has the length -1.
+    /// </summary>
     private static string[] RowOf(ReadOnlySpan<byte> body)
     {
         var row = new string[BinaryPrimitives.ReadUInt16BigEndian(body)];

@@ -33,12 +33,16 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>The time since the oldest file that waits for the server's archiver has changed.</summary>
     private readonly Stopwatch _sinceArchived = new();
 
-    /// <summary>For each inherited file that keeps failing, the values of the success counter at which it has failed.</summary>
+    /// <summary>
+    /// For each inherited file that keeps failing, the values of the success counter at which it has failed.
+    /// </summary>
     private readonly Dictionary<string, HashSet<string>> _doubts = [];
 
     private CancellationTokenSource? _cancellation;
 
-    /// <summary>The background pass that archives the queued files. Its result lists the files that have failed.</summary>
+    /// <summary>
+    /// The background pass that archives the queued files. Its result lists the files that have failed.
+    /// </summary>
     private Task<List<string>>? _pass;
 
     private Archiver? _atPass;
@@ -98,7 +102,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (isPrimary && Range is { } range) Range = Extend(range, history, local.Position, archiver.SegmentSize);
         KeptFrom = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
-        // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So force a segment switch.
+        // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So
+        // force a segment switch.
         var needsSegmentSwitch = isPrimary && Range is not null && _queue.Ready is []
             && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals);
         if (needsSegmentSwitch)
@@ -163,7 +168,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var first = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
         var names = ArchivedRange.NamesBefore(history, segmentSize);
-        // The published range is usable only if it ends on an earlier timeline of this history. The first eight digits of a WAL file's name are its timeline.
+        // The published range is usable only if it ends on an earlier timeline of this history. The first eight digits
+        // of a WAL file's name are its timeline.
         if (Range is not { } last || !history.Ends.SkipLast(1).Any(each => last.To[..8] == $"{each.Timeline:X8}"))
         {
             // A crash can leave a complete segment without any status.

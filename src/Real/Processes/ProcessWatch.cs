@@ -26,7 +26,9 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
         }
     }
 
-    /// <summary>Returns a pidfd for the process in the pid file, or a negative number if the file names no live process.</summary>
+    /// <summary>
+    /// Returns a pidfd for the process in the pid file, or a negative number if the file names no live process.
+    /// </summary>
     private int Open()
     {
         // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a

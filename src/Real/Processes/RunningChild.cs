@@ -21,7 +21,9 @@ internal sealed class RunningChild
 
     private const int BusyAttempts = 50;
 
-    /// <summary>The value of <c>_signalled</c> once SIGKILL has been sent. It is 0 at first, and 1 after SIGTERM.</summary>
+    /// <summary>
+    /// The value of <c>_signalled</c> once SIGKILL has been sent. It is 0 at first, and 1 after SIGTERM.
+    /// </summary>
     private const int KillSent = 2;
 
     private readonly CappedOutput _output;
@@ -225,7 +227,9 @@ internal sealed class RunningChild
         Error = -1;
     }
 
-    /// <summary>Reads the available bytes without blocking. Returns false at the end of the file, or on an error.</summary>
+    /// <summary>
+    /// Reads the available bytes without blocking. Returns false at the end of the file, or on an error.
+    /// </summary>
     private static bool Drain(int descriptor, CappedOutput into, Span<byte> buffer)
     {
         // Bounded, so that a child that writes without end cannot starve the others.

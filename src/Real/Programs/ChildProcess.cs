@@ -78,7 +78,10 @@ internal sealed partial class ChildProcess
     public static int Start(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
         Start(launch, each => Spawn.Attached(each, descriptors));
 
-    /// <summary>Waits for the given child, or for any child if the argument is -1, and returns its id and wait status. If there is no such child, the id is negative and the status is that of a killed process.</summary>
+    /// <summary>
+    /// Waits for the given child, or for any child if the argument is -1, and returns its id and wait status. If there
+    /// is no such child, the id is negative and the status is that of a killed process.
+    /// </summary>
     public static (int Id, int Status) Collect(int child)
     {
         while (true)

@@ -15,7 +15,9 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
     /// <summary>The program's <c>argv[0]</c>, or null to use its path.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Looks a command up as a shell would. Its environment is that of this process, plus the given variables.</summary>
+    /// <summary>
+    /// Looks a command up as a shell would. Its environment is that of this process, plus the given variables.
+    /// </summary>
     /// <exception cref="IOException">There is no such program.</exception>
     public static Launch Of(IReadOnlyList<string> command, params (string Name, string Value)[] variables)
     {

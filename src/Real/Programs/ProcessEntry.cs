@@ -38,7 +38,8 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
         var open = line.IndexOf('(');
         var close = line.LastIndexOf(')');
         if (open < 1 || close < open) return null;
-        // The fields after the name: 0 is the state, 1 the parent, 2 the process group, 3 the session, 5 the terminal's foreground group, 17 the number of threads, and 19 the start time.
+        // The fields after the name: 0 is the state, 1 the parent, 2 the process group, 3 the session, 5 the terminal's
+        // foreground group, 17 the number of threads, and 19 the start time.
         var fields = line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (fields.Length < 20) return null;
         // A process whose first thread has ended looks dead, while its other threads run.

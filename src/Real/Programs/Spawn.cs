@@ -58,7 +58,9 @@ internal static unsafe partial class Spawn
         return Start(launch, actions, flags: 0, ~TerminalSignals);
     }
 
-    /// <param name="defaults">A bit mask of the signals that get their default action in the child.</param>
+    /// <summary>
+    /// <paramref name="defaults"/>: a bit mask of the signals that get their default action in the child.
+    /// </summary>
     private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
     {
         KeepExitCodes();

@@ -32,7 +32,9 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
 
     public static string PathOf(string socket) => socket + ".notes";
 
-    /// <summary>Replaces the file if the note is complete (<c>IsWhole</c>), and otherwise appends the note to it.</summary>
+    /// <summary>
+    /// Replaces the file if the note is complete (<c>IsWhole</c>), and otherwise appends the note to it.
+    /// </summary>
     public void Write(BootNote note)
     {
         try

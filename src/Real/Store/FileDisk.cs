@@ -22,7 +22,8 @@ public sealed class FileDisk : IDisk, IDisposable
     private readonly Action<long> _durable;
     private readonly WireWriter _writer = new();
     private readonly Thread _thread;
-    // Changes are collected in the first list, while the disk's thread writes the second. The thread swaps them for each batch.
+    // Changes are collected in the first list, while the disk's thread writes the second. The thread swaps them for
+    // each batch.
     private List<StoreChange> _waiting = [];
     private List<StoreChange> _writing = [];
     private long _waitingBytes;

@@ -100,7 +100,8 @@ internal static class Journal
     {
         if (rest.Length < BatchHeader) return false;
         var length = BinaryPrimitives.ReadInt32LittleEndian(rest[4..]);
-        // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark or the length is damaged), or the mark and the length are valid (so the damage is behind them).
+        // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark
+        // or the length is damaged), or the mark and the length are valid (so the damage is behind them).
         var isCrcRight = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
         var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == Mark
             && length >= BatchHeader && length <= rest.Length;

@@ -128,7 +128,10 @@ internal sealed class RecordFiles : IDisposable
         if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) OpenJournal();
     }
 
-    /// <summary>Whether the files have outgrown the live records, and can be compacted without the reserve. The reserve is not released just to compact, because another program may take the space each time.</summary>
+    /// <summary>
+    /// Whether the files have outgrown the live records, and can be compacted without the reserve. The reserve is not
+    /// released just to compact, because another program may take the space each time.
+    /// </summary>
     private bool IsWorthCompacting(long journalLength) =>
         _records.IsOutgrownBy(_snapshotLength + journalLength) && !Reserve.IsNeeded;
 

@@ -21,7 +21,9 @@ internal sealed class StoreReserve(string directory)
     private volatile bool _isJournalSpent;
     private DiskMeasured? _last;
 
-    /// <summary>How many bytes the journal preallocates beyond its end: a 32nd of the file system, within limits.</summary>
+    /// <summary>
+    /// How many bytes the journal preallocates beyond its end: a 32nd of the file system, within limits.
+    /// </summary>
     public long Ahead { get; } = FileSpace.Of(directory).Bytes is > 0 and var bytes
         ? Math.Clamp(bytes / 32, DirectFile.BlockLength, DiskMeasured.ReserveBytes)
         : DiskMeasured.ReserveBytes;
@@ -38,7 +40,9 @@ internal sealed class StoreReserve(string directory)
     /// </summary>
     private long Wanted => Volatile.Read(ref _storeLength) + 2 * Ahead;
 
-    /// <summary>Records the size of the store, and whether half of the journal's preallocated space is used up.</summary>
+    /// <summary>
+    /// Records the size of the store, and whether half of the journal's preallocated space is used up.
+    /// </summary>
     /// <param name="left">The bytes that remain preallocated past the end of the journal.</param>
     public void OnWritten(long storeLength, long left)
     {

@@ -54,7 +54,10 @@ internal sealed class ArbiterClient(
     private bool _isDoubted;
     private volatile ClusterKey? _introduced;
 
-    /// <summary>Whether the arbiter has accepted a hello that announced the current key. The hello also tells it whether a previous key is still in use.</summary>
+    /// <summary>
+    /// Whether the arbiter has accepted a hello that announced the current key. The hello also tells it whether a
+    /// previous key is still in use.
+    /// </summary>
     public bool HasPresentKey => ReferenceEquals(_introduced, key());
 
     /// <returns>The answer, or why there is none.</returns>
@@ -142,7 +145,8 @@ internal sealed class ArbiterClient(
         var own = TlsIdentity.Of(present);
         var hello = new ArbiterHello(present.Name, self, own.Fingerprint, present.Former is not null);
         var (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
-        // If the current key was refused, try the previous key and the last accepted one. A hello over such a connection introduces the current key, which is then tried again.
+        // If the current key was refused, try the previous key and the last accepted one. A hello over such a
+        // connection introduces the current key, which is then tried again.
         foreach (var earlier in new[] { present.Former is { } previous ? TlsIdentity.Of(previous) : null, _accepted })
         {
             if (connection is not null || earlier is null || earlier.Fingerprint == own.Fingerprint) continue;
@@ -159,7 +163,9 @@ internal sealed class ArbiterClient(
         return connection;
     }
 
-    /// <summary>Connects, sends the hello, and returns the connection, or null and the arbiter's reason to refuse.</summary>
+    /// <summary>
+    /// Connects, sends the hello, and returns the connection, or null and the arbiter's reason to refuse.
+    /// </summary>
     private async Task<(ArbiterConnection? Connection, string Refusal)> GreetAsync(TlsIdentity own, ArbiterHello hello)
     {
         var connection = new ArbiterConnection(await ConnectAsync().ConfigureAwait(false), time);
@@ -210,7 +216,9 @@ internal sealed class ArbiterClient(
         throw new IOException(reason);
     }
 
-    /// <summary>Yields the addresses to try. The last good one comes first, or last if its handshake has just failed.</summary>
+    /// <summary>
+    /// Yields the addresses to try. The last good one comes first, or last if its handshake has just failed.
+    /// </summary>
     private async IAsyncEnumerable<IPAddress> AddressesAsync()
     {
         if (_proven is not null && !_isDoubted) yield return _proven;

@@ -60,7 +60,8 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call) => DirectFile.Use(path, disk, file =>
     {
         var identity = ReadIdentity(file);
-        // Write only if the caller knows the disk's current identity. A new identity invalidates the blocks of all nodes.
+        // Write only if the caller knows the disk's current identity. A new identity invalidates the blocks of all
+        // nodes.
         if (call.Identity == identity && call.Erases)
         {
             identity = NewIdentity();
@@ -103,7 +104,9 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         file.Write(block, index * Block);
     }
 
-    /// <summary>Returns the content of a node's block, which is empty if the block is all zeros. Reads a damaged block again.</summary>
+    /// <summary>
+    /// Returns the content of a node's block, which is empty if the block is all zeros. Reads a damaged block again.
+    /// </summary>
     private byte[] SectorOf(ISharedDisk file, int node, Span<byte> block, ulong identity)
     {
         for (var reads = 1; block.ContainsAnyExcept((byte)0); reads++)

@@ -4,7 +4,10 @@ namespace Ocf.Scenarios;
 /// Evaluates an <c>always</c>, <c>never</c> or <c>sometimes</c> claim during its window, the part of the run to which
 /// it applies. The result says what was actually covered, because a window that never opened proves nothing.
 /// </summary>
-/// <remarks>A window lasts from <c>From</c> to <c>Until</c>, while its <c>During</c> step runs and its <c>Outside</c> step does not. A negative step index means that no step is named; <c>From</c> and <c>Until</c> then give a time.</remarks>
+/// <remarks>
+/// A window lasts from <c>From</c> to <c>Until</c>, while its <c>During</c> step runs and its <c>Outside</c> step does
+/// not. A negative step index means that no step is named; <c>From</c> and <c>Until</c> then give a time.
+/// </remarks>
 internal sealed class WindowTracker : ClaimTracker
 {
     private bool _fromReached;

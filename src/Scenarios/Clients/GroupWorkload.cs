@@ -26,7 +26,9 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
 
     private sealed class Member(GroupWorkload workload, NodeId node, RandomSource random) : IWorkingClient
     {
-        /// <summary>The number of the call that joins the group. Later requests use it to name the membership.</summary>
+        /// <summary>
+        /// The number of the call that joins the group. Later requests use it to name the membership.
+        /// </summary>
         private const ulong Place = 1;
 
         private IClientLink? _link;

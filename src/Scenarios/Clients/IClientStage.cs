@@ -20,7 +20,9 @@ internal interface IClientStage
 
     IClientLink Connect(NodeId node, IClient client);
 
-    /// <summary>Reports a client's request or answer to the checkers. A null message reports that the client has ended.</summary>
+    /// <summary>
+    /// Reports a client's request or answer to the checkers. A null message reports that the client has ended.
+    /// </summary>
     void Note(NodeId node, ProgramTalked talked);
 
     /// <summary>

@@ -57,7 +57,10 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             workload.BeginAnother(random);
         }
 
-        /// <summary>Periodically reads the leader's entries until this candidate is elected, and removes a leader whose lease has expired.</summary>
+        /// <summary>
+        /// Periodically reads the leader's entries until this candidate is elected, and removes a leader whose lease
+        /// has expired.
+        /// </summary>
         private void Check()
         {
             if (_token > 0) return;

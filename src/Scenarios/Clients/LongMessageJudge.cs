@@ -34,7 +34,10 @@ internal sealed class LongMessageJudge(Action<string> blame)
         return new GroupSaid(whole);
     }
 
-    /// <summary>Returns whether this delivery completes a message. <c>IsPart</c> means that more parts follow, and <c>IsRest</c> that earlier parts came before.</summary>
+    /// <summary>
+    /// Returns whether this delivery completes a message. <c>IsPart</c> means that more parts follow, and <c>IsRest</c>
+    /// that earlier parts came before.
+    /// </summary>
     private bool IsWhole(MessageTold delivered)
     {
         var isKnown = _begun.Remove(delivered.From, out var begun);

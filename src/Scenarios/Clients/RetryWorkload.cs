@@ -24,7 +24,8 @@ internal sealed class RetryWorkload(IClientStage stage, Workload workload) : Cli
     {
         // The read omits the last digit of the name, so one answer shows up to ten changes.
         var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{++_last:D9}");
-        // Each kind of change leaves a trace under its key: an increment, a conditional write, a queued message or an event.
+        // Each kind of change leaves a trace under its key: an increment, a conditional write, a queued message or an
+        // event.
         (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
         {
             0 => (name, session => new ChangeState(

@@ -10,7 +10,9 @@ internal static class AsynchronousLagExemption
         "With `rep_mode: async` or `replication: async` a promotion loses the writes that had not reached a standby "
         + "which still counted as streaming, or as within `max_lag`.");
 
-    /// <summary>Excuses, for S14, a promoted copy that has kept all the writes that the replication mode protects.</summary>
+    /// <summary>
+    /// Excuses, for S14, a promoted copy that has kept all the writes that the replication mode protects.
+    /// </summary>
     public static bool Excuses(ITruth truth, DataPromotion promotion) =>
         promotion.Kept >= promotion.Protected && truth.Exempts(Definition);
 }

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Exempts a core whose majority depends on nodes with empty disks, whose votes do not count yet. The core is the set of healthy nodes that should form the cluster.</summary>
+/// <summary>
+/// Exempts a core whose majority depends on nodes with empty disks, whose votes do not count yet. The core is the set
+/// of healthy nodes that should form the cluster.
+/// </summary>
 internal static class EmptyDisksExemption
 {
     public static Exemption Definition { get; } = new(

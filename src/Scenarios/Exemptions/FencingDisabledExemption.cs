@@ -3,7 +3,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts a resource that is still active outside the core (the healthy nodes that should form the cluster), where nothing stops it because fencing is disabled.
+/// Exempts a resource that is still active outside the core (the healthy nodes that should form the cluster), where
+/// nothing stops it because fencing is disabled.
 /// </summary>
 internal static class FencingDisabledExemption
 {

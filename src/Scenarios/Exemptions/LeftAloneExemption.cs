@@ -37,7 +37,8 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
             || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
         var isEnd = begun.Action is AgentAction.Stop or AgentAction.Demote;
-        // A failure does not excuse stopping or demoting a resource under an unpromoted instance on the same node, unless the end of a ticket's lease may have forced that.
+        // A failure does not excuse stopping or demoting a resource under an unpromoted instance on the same node,
+        // unless the end of a ticket's lease may have forced that.
         var mayGoOn = !isEnd || node != begun.Node || other.IsPromoted || cluster.ArbitratedTickets.Count > 0;
         var isLeftAlone = truth.IsLeftAlone(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
             || IsFrozen(group) || (hasFailed && mayGoOn);

@@ -37,7 +37,9 @@ internal static class MissedChangeExemption
         return true;
     }
 
-    /// <summary>Returns whether only votes have changed, and no node of the core has a majority by its own cluster file.</summary>
+    /// <summary>
+    /// Returns whether only votes have changed, and no node of the core has a majority by its own cluster file.
+    /// </summary>
     private static bool LacksVotes(ITruth truth, NodeSet core) =>
         truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
         && !truth.Exemptions.Quorums.HasRules

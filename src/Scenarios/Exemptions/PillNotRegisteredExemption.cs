@@ -28,7 +28,9 @@ internal static class PillNotRegisteredExemption
     private static bool LacksRegistration(IExactTruth truth, RecoveryCase recovery) => recovery.DueForFencing()
         .Overlaps(recovery.Fenceable(_ => NodeSet.Empty) - recovery.Fenceable(truth.UnregisteredOn));
 
-    /// <summary>Returns whether startup fencing waits for a node that has never joined, and has never read its pills.</summary>
+    /// <summary>
+    /// Returns whether startup fencing waits for a node that has never joined, and has never read its pills.
+    /// </summary>
     private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryCase recovery)
     {
         if (!truth.Cluster.Properties.StartupFencing) return false;

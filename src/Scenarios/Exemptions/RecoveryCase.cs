@@ -28,7 +28,9 @@ internal sealed class RecoveryCase(
     public bool IsAnyActiveOutside(List<Resource> resources) =>
         resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index)));
 
-    /// <summary>Returns the nodes outside the core, and those that a failed stop or another failure may require to be fenced.</summary>
+    /// <summary>
+    /// Returns the nodes outside the core, and those that a failed stop or another failure may require to be fenced.
+    /// </summary>
     public NodeSet DueForFencing() =>
         (truth.Cluster.AllNodes - truth.RemovedNodes - core) | StuckWith(truth.Cluster.Resources)
         | FailedOn(truth.Cluster.Resources.Where(StopCauses.FencesOnFailure), OnFail.Fence);

@@ -13,7 +13,10 @@ internal sealed class TicketUses(ITruth truth)
 {
     private readonly SlowLeaseClockExemption _slowClock = new(truth);
 
-    /// <summary>Returns the running instances that need the ticket, judged by the ticket constraints alone. An instance still runs if its interval has a negative end.</summary>
+    /// <summary>
+    /// Returns the running instances that need the ticket, judged by the ticket constraints alone. An instance still
+    /// runs if its interval has a negative end.
+    /// </summary>
     public static IEnumerable<(Resource Resource, NodeId Node, long Since)> Users(ITruth truth, string ticket) =>
         from each in truth.Cluster.Tickets
         where each.Ticket == ticket
@@ -34,7 +37,9 @@ internal sealed class TicketUses(ITruth truth)
 
     public void Observe(IServiceTruth site) => _slowClock.Observe(site);
 
-    /// <summary>Returns a description of each use of the ticket at the site, with the exemption that covers it, if any.</summary>
+    /// <summary>
+    /// Returns a description of each use of the ticket at the site, with the exemption that covers it, if any.
+    /// </summary>
     public List<(string What, Exemption? Why)> At(IServiceTruth site, ArbitratedTicket ticket)
     {
         if (site.Tickets is not { } tickets) return [];

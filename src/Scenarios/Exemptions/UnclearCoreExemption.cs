@@ -8,7 +8,9 @@ internal static class UnclearCoreExemption
         "Lasting faults leave several views that could be right: broken links within each majority, two degraded "
         + "nodes, or one that reaches only a part of the others.");
 
-    /// <summary>Excuses a run in which no single core, the set of healthy nodes that should form the view, could be identified.</summary>
+    /// <summary>
+    /// Excuses a run in which no single core, the set of healthy nodes that should form the view, could be identified.
+    /// </summary>
     public static bool Excuses(ITruth truth, WorkingCore core) =>
         !core.MissesClearMajority() && truth.Exempts(Definition);
 }

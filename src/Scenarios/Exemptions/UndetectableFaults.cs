@@ -19,7 +19,10 @@ internal static class UndetectableFaults
         + "count it out of a quorum that waits for all. Covers S6 and S8 to S13 only in a pair, and ends when the "
         + "switch is repaired and all nodes have been at rest.";
 
-    /// <summary>Each entry gives its reason, the injected faults that trigger it, and the invariants that it excuses. <c>When</c> is a further condition, and <c>IsRepaired</c> must hold before the exemption ends.</summary>
+    /// <summary>
+    /// Each entry gives its reason, the injected faults that trigger it, and the invariants that it excuses.
+    /// <c>When</c> is a further condition, and <c>IsRepaired</c> must hold before the exemption ends.
+    /// </summary>
     public static IReadOnlyList<Excuse> All { get; } =
     [
         new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotL1)

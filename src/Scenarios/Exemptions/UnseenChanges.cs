@@ -5,7 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Tracks until when the real state of each instance differed from the state that the cluster's own actions had
-/// produced, so that a coordinator may not have known it. An action whose order has the time zero was not ordered by a coordinator.
+/// produced, so that a coordinator may not have known it. An action whose order has the time zero was not ordered by a
+/// coordinator.
 /// </summary>
 internal sealed class UnseenChanges(IServiceTruth truth)
 {
@@ -69,7 +70,9 @@ internal sealed class UnseenChanges(IServiceTruth truth)
     }
 
     /// <summary>What is tracked for one resource, as sets of nodes.</summary>
-    /// <param name="Differing">The nodes on which the real state differs now from what the cluster has produced.</param>
+    /// <param name="Differing">
+    /// The nodes on which the real state differs now from what the cluster has produced.
+    /// </param>
     /// <param name="Ending">The nodes on which the last ordered action was a stop or a demotion.</param>
     /// <param name="Arriving">The targets of a live migration on which no further action has followed.</param>
     private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet Ending, NodeSet Differing, NodeSet Arriving);

@@ -27,7 +27,9 @@ internal static class WaitsInPlaceExemption
         return nodes.Where(node => !recovery.Runnable.HasRoom(node, group, each => MayUseCapacity(truth, each, node)));
     }
 
-    /// <summary>Returns whether the resource runs on the node, or has an instance that does not run and may wait there.</summary>
+    /// <summary>
+    /// Returns whether the resource runs on the node, or has an instance that does not run and may wait there.
+    /// </summary>
     private static bool MayUseCapacity(ITruth truth, Resource resource, NodeId node)
     {
         var active = truth.ActiveOn(resource.Index);

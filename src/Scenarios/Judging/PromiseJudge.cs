@@ -17,7 +17,8 @@ public sealed class PromiseJudge
     private readonly Expectations _expect;
     private readonly Action<string> _report;
 
-    // A checker is enabled if the scenario expects its invariant. The others only keep the run going until they are satisfied.
+    // A checker is enabled if the scenario expects its invariant. The others only keep the run going until they are
+    // satisfied.
     private readonly List<(Promise Invariant, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
 

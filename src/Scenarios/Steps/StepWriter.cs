@@ -52,7 +52,8 @@ internal sealed class StepWriter
     {
         var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
         var isPlain = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
-        // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is 'once' if the step has a condition, and otherwise 'chance'.
+        // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is
+        // 'once' if the step has a condition, and otherwise 'chance'.
         text.AddSpan("every", repeat.Every)
             .AddUnless(repeat.Times == defaultTimes, "times", $"{repeat.Times}")
             .AddUnless(repeat.During < 0, "during", repeat.During < 0 ? "" : _steps[repeat.During].Id)

@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Tracks the operator commands and configuration edits that justify stopping a group or moving it back. A lasting
 /// command, such as a standby, counts while it is in force. After that it counts like any other command, until the
-/// cluster has settled. In each <c>RecentNodes</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c> also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
+/// cluster has settled. In each <c>RecentNodes</c>, <c>InForce</c> has the nodes to which a command applies now, and
+/// <c>Nodes</c> also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
 /// </summary>
 internal sealed class CommandHistory(Settling settling)
 {

@@ -175,7 +175,9 @@ internal sealed class DueWinners(ITruth truth)
     private NodeSet ReplacedSince(View view) =>
         view.Nodes.Where(node => DiskOf(node) != truth.DiskOf(node, view.IncarnationOf(node)));
 
-    /// <summary>Returns whether the members whose disks were replaced since the view could have committed by themselves.</summary>
+    /// <summary>
+    /// Returns whether the members whose disks were replaced since the view could have committed by themselves.
+    /// </summary>
     private bool IsLost(View view) => ReplacedSince(view) is { IsEmpty: false } replaced
         && (replaced == view.Nodes || _files.Exists(file => MostVotes.Have(replaced, file)
             || (file.Quorum.LastManStanding is not null && MostVotes.Lead(replaced, view.Nodes, file) > 0)));

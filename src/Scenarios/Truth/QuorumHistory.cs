@@ -18,7 +18,8 @@ internal sealed class QuorumHistory(StateCopies copies)
     // Nodes whose disk was rolled back to a snapshot, until a peer notices that or could have noticed it.
     private NodeSet _rolledBack;
 
-    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart. They still remember the primary views of process groups from that snapshot.
+    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart.
+    // They still remember the primary views of process groups from that snapshot.
     private NodeSet _withOldPrimaries;
 
     // The nodes that have had quorum on their current disks, and the subset whose cluster was then founded again
@@ -80,7 +81,10 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>Whether an operator has confirmed any node as off.</summary>
     public bool HasConfirmation { get; private set; }
 
-    /// <summary>Predicts which nodes must get quorum. Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
+    /// <summary>
+    /// Predicts which nodes must get quorum. Null until the cluster has zones, or a rule besides the majority and
+    /// <c>two-node</c>.
+    /// </summary>
     public DueWinners? Winners { get; private set; }
 
     public bool HasRules => Winners is not null;

@@ -34,7 +34,10 @@ internal sealed class RollbackWitnesses
         _meetings.Exists(each => each.Node == node && each.IsStored && view.Contains(each.Peer))
         && !_meetings.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
 
-    /// <summary>Returns whether the view has a peer that the node has met since its snapshot. Otherwise no member can remember a promise that the snapshot lacks.</summary>
+    /// <summary>
+    /// Returns whether the view has a peer that the node has met since its snapshot. Otherwise no member can remember a
+    /// promise that the snapshot lacks.
+    /// </summary>
     public bool MayDetect(View view, NodeId node) => _met.GetValueOrDefault(node).Overlaps(view.Nodes);
 
     /// <param name="rolledBack">

@@ -98,7 +98,9 @@ internal sealed class ServiceCatalog
                select part with { Role = role is Role.Promoted or Role.Unpromoted ? role : Role.Started },
         ], isLocal);
 
-    /// <summary>Returns the addresses that the colocation ties to a service, each with the role that it follows.</summary>
+    /// <summary>
+    /// Returns the addresses that the colocation ties to a service, each with the role that it follows.
+    /// </summary>
     private IEnumerable<(string Service, Role PrimaryRole, RunningPart Address)> AddressesOf(
         ColocationConstraint colocation) =>
         from address in _partsByName[colocation.Dependent]

@@ -48,7 +48,9 @@ internal sealed class Settling
     /// <summary>Returns whether something that ended at this time still counts as a cause.</summary>
     public bool IsRecent(long time) => time >= Horizon;
 
-    /// <summary>Sets the time, and moves the horizons forward if the cluster has been calm and idle for long enough.</summary>
+    /// <summary>
+    /// Sets the time, and moves the horizons forward if the cluster has been calm and idle for long enough.
+    /// </summary>
     public void Advance(long now)
     {
         if (now == Now) return;
@@ -179,7 +181,10 @@ internal sealed class Settling
     private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node) =>
         (truth.WellSince(node) ?? truth.FaultlessSince(node)) is null || truth.IsLetGo(node);
 
-    /// <summary>Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the shutdown lock or by detaching. Any other node that is down must be fenced.</summary>
+    /// <summary>
+    /// Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the
+    /// shutdown lock or by detaching. Any other node that is down must be fenced.
+    /// </summary>
     private static bool IsAwaited(ITruth truth, NodeId node)
     {
         var properties = truth.Cluster.Properties;

@@ -45,7 +45,8 @@ internal sealed class StateCopies(Settling settling)
     public bool HasUnnoticedRollback { get; set; }
 
     /// <summary>
-    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost commit.
+    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost
+    /// commit.
     /// </summary>
     public bool IsLogComplete { get; set; }
 

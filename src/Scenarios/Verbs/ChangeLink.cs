@@ -53,7 +53,10 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
 
-    /// <summary>Returns the capability that a change needs. One that only drops packets needs less than one that delays or alters them.</summary>
+    /// <summary>
+    /// Returns the capability that a change needs. One that only drops packets needs less than one that delays or
+    /// alters them.
+    /// </summary>
     internal static Act NeedsOf(LinkChange change) =>
         change with { Loss = null, DropLarger = null } == LinkChange.None ? Act.ThinLinks : Act.ShapeLinks;
 

@@ -142,7 +142,10 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         done();
     }
 
-    /// <summary>Gives a node that the others can do without a bad link, a slow processor or a slow disk, for the rest of the run.</summary>
+    /// <summary>
+    /// Gives a node that the others can do without a bad link, a slow processor or a slow disk, for the rest of the
+    /// run.
+    /// </summary>
     private void Degrade()
     {
         var spare = Find(node => IsEnough(_all - node - _spoilt));
@@ -186,7 +189,10 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         return core;
     }
 
-    /// <summary>Takes each node outside the core away for good, in one of four random ways: powered off, killed, paused or partitioned.</summary>
+    /// <summary>
+    /// Takes each node outside the core away for good, in one of four random ways: powered off, killed, paused or
+    /// partitioned.
+    /// </summary>
     private void Abandon(NodeSet core, NodeSet rest)
     {
         var groups = new List<NodeSet> { _all };

@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -38,7 +39,9 @@ internal static class GroupChangeText
         return changes;
     }
 
-    /// <summary>Returns why the change does not fit the group, or null. A <c>cloneMax</c> of 0 means that the key is absent.</summary>
+    /// <summary>
+    /// Returns why the change does not fit the group, or null. A <c>cloneMax</c> of 0 means that the key is absent.
+    /// </summary>
     private static string? FindProblem(ResourceGroup group, string[] members, int cloneMax)
     {
         if (cloneMax > 0 && group.CloneOptions is null) return "is no clone, so it takes no 'clone-max'";

@@ -42,7 +42,9 @@ public sealed class ChoiceRecording
 
         public ArrayBufferWriter<byte> Written { get; } = new();
 
-        /// <summary>Appends a choice among <c>count</c> alternatives. Its lowest bit says whether a new count follows.</summary>
+        /// <summary>
+        /// Appends a choice among <c>count</c> alternatives. Its lowest bit says whether a new count follows.
+        /// </summary>
         public void Add(long count, long choice)
         {
             var isNew = count != _lastCount;

@@ -15,12 +15,13 @@ internal sealed record Clue(long Number, long Time, NodeId? Node, string Text, i
     /// </summary>
     public object DeduplicationKey { get; init; } = Text;
 
-    public static Clue Of(KeyEvent change, int weight) => new(change.Number, change.Time, change.Node, change.Text, weight)
-    {
-        DeduplicationKey = change.What is ViewChanged { View: var view, IsQuorate: var isQuorate }
-            ? (view.Nodes, isQuorate)
-            : change.Text,
-    };
+    public static Clue Of(KeyEvent change, int weight) =>
+        new(change.Number, change.Time, change.Node, change.Text, weight)
+        {
+            DeduplicationKey = change.What is ViewChanged { View: var view, IsQuorate: var isQuorate }
+                ? (view.Nodes, isQuorate)
+                : change.Text,
+        };
 }
 
 /// <summary>How much each kind of clue helps to explain a failure; higher is more important.</summary>

@@ -56,7 +56,9 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         Add(next, world.Edited[(int)earlier], _last);
     }
 
-    /// <summary>Records the stops, starts and restarts that the change implies as orders, so that the checkers accept them.</summary>
+    /// <summary>
+    /// Records the stops, starts and restarts that the change implies as orders, so that the checkers accept them.
+    /// </summary>
     private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
     {
         var orders = world.Truth.Orders;

@@ -46,7 +46,10 @@ internal sealed class DatabaseOperator(
         else script.After(Pause, () => Send(order));
     });
 
-    /// <summary>Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when that is due, and orders an undo after a failure. A null task means a cancellation.</summary>
+    /// <summary>
+    /// Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when
+    /// that is due, and orders an undo after a failure. A null task means a cancellation.
+    /// </summary>
     private void Follow(DatabaseTask? task, bool hasMoved)
     {
         if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;

@@ -53,7 +53,9 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         return isQuiet && world.Nodes.All(node => LeavesAlone(node, id, source));
     }
 
-    /// <summary>Whether the node is healthy and up to date, and treats the resource on the source as unmanaged.</summary>
+    /// <summary>
+    /// Whether the node is healthy and up to date, and treats the resource on the source as unmanaged.
+    /// </summary>
     private bool LeavesAlone(SimNode node, string id, NodeId source)
     {
         if (node is not { IsHealthy: true, Stack: { Context.Configuration: var file } stack }) return false;

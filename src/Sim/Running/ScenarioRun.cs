@@ -50,7 +50,8 @@ internal sealed class ScenarioRun
     private Ending? _ending;
     private TimeSpan _limit;
 
-    // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run with applications still had work to do.
+    // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run
+    // with applications still had work to do.
     private long _lastChange;
     private long _calmSince;
     private long _lastIncomplete;

@@ -7,7 +7,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>Sends the requests of <c>ocf cluster recover</c> and <c>backup</c>, and writes a restored store.</summary>
-/// <remarks>The callback of each operation receives null on success, and otherwise the reason for the failure.</remarks>
+/// <remarks>
+/// The callback of each operation receives null on success, and otherwise the reason for the failure.
+/// </remarks>
 internal sealed class SimRecovery(World world, AppliedFiles applied, Script script) : IRecoveryActs
 {
     private const string NoAnswer = "the node ended before it answered";
@@ -17,7 +19,10 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
 
     public bool HasBackup => _backup is not null;
 
-    /// <summary>Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second carries it out.</summary>
+    /// <summary>
+    /// Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second
+    /// carries it out.
+    /// </summary>
     public void Recover(NodeId node, NodeSet lost, Action<string?> then) =>
         Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {

@@ -18,7 +18,9 @@ internal sealed class CommittedAttributes(World world)
     public void RecordWrite(AttributeName name, string? value, Commit commit) =>
         _writes[name] = new Write(value, commit, BootOf(name));
 
-    /// <summary>Whether the last write of the attribute was in a history that an operator's recovery has abandoned.</summary>
+    /// <summary>
+    /// Whether the last write of the attribute was in a history that an operator's recovery has abandoned.
+    /// </summary>
     public bool IsGivenUp(AttributeName name) =>
         _writes.TryGetValue(name, out var last) && world.Truth.Prohibitions.GivenUp.Include(last.Commit);
 
@@ -75,7 +77,9 @@ internal sealed class CommittedAttributes(World world)
             + "which is not committed");
     }
 
-    /// <summary>Returns the committed value; null for a transient attribute whose machine has booted since the write.</summary>
+    /// <summary>
+    /// Returns the committed value; null for a transient attribute whose machine has booted since the write.
+    /// </summary>
     private string? ValueOf(AttributeName name) => _writes[name].Boot == BootOf(name) ? _writes[name].Value : null;
 
     private int BootOf(AttributeName name) =>

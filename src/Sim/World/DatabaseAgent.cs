@@ -43,7 +43,9 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
     public bool IsUnrated => Find(StatusOf(node.Id)) is null
         && !world.Configuration.AllNodes.Where(other => Find(StatusOf(other)) is not (null or Disconnected)).IsEmpty;
 
-    /// <summary>The nodes that this node believes present. A quorate node without a view is a remote node, and assumes all.</summary>
+    /// <summary>
+    /// The nodes that this node believes present. A quorate node without a view is a remote node, and assumes all.
+    /// </summary>
     private NodeSet Members
     {
         get

@@ -200,7 +200,9 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (_open is { Given.IsOver: true } open && Now - open.ChangedAt >= Lasting) Conclude(open, open.Difference);
     }
 
-    /// <summary>Ends the comparison. A difference is a violation, unless the command has expired or the inputs have changed.</summary>
+    /// <summary>
+    /// Ends the comparison. A difference is a violation, unless the command has expired or the inputs have changed.
+    /// </summary>
     private void Conclude(Comparison open, string? difference)
     {
         _open = null;

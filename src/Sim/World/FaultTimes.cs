@@ -26,7 +26,9 @@ internal sealed class FaultTimes(int nodes)
 
     public long LastOfAnyMachine { get; private set; }
 
-    /// <summary>Returns when the node was last affected. A fault that hit no particular node affects all nodes.</summary>
+    /// <summary>
+    /// Returns when the node was last affected. A fault that hit no particular node affects all nodes.
+    /// </summary>
     public long LastOf(NodeId node) =>
         _isShared || _hit.IsEmpty || _hit.Contains(node) ? _lastNew : _before[node.Index];
 

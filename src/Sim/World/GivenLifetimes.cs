@@ -19,7 +19,8 @@ internal sealed class GivenLifetimes(World world)
         var isByDate = !(world.Truth.Beliefs.ViewOf(given.Listener.Id)?.Level >= FeatureLevel.Countdowns);
         _attempts.Add(new Attempt(given, Now, [.. world.Nodes.Select(node => node.Clock.Read(Now))], isByDate));
 
-        // Real nodes always compare their clocks. Simulated ones start only now, which saves the messages in runs without lifetimes.
+        // Real nodes always compare their clocks. Simulated ones start only now, which saves the messages in runs
+        // without lifetimes.
         given.Listener.Schedule(delay: 0, NodeInput.Command, number: 0, new ClockComparisonWanted());
     }
 

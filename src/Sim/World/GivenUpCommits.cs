@@ -25,7 +25,10 @@ internal sealed class GivenUpCommits(World world)
     /// <summary>A crash has undone the entries from that position on.</summary>
     public void OnUndone(ulong position) => _gaps.RemoveAll(gap => gap.Position > position);
 
-    /// <summary>Whether a later gap has skipped the commit. Modulo the stride, such a commit lies after the position at which the log continued, by less than half a stride.</summary>
+    /// <summary>
+    /// Whether a later gap has skipped the commit. Modulo the stride, such a commit lies after the position at which
+    /// the log continued, by less than half a stride.
+    /// </summary>
     public bool Include(Commit commit) => _gaps.Exists(gap => commit.Time < gap.Time
         && (commit.At.Position + Stride - gap.Position % Stride) % Stride is > 0 and < Stride / 2);
 }

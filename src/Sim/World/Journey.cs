@@ -10,7 +10,9 @@ internal sealed class Journey(World world, int resource, NodeId source, NodeId t
 {
     private readonly int _generation = world.Nodes[target.Index].PowerGeneration;
 
-    /// <summary>Whether the resource still runs at the source, and the target is reachable and has not lost its power.</summary>
+    /// <summary>
+    /// Whether the resource still runs at the source, and the target is reachable and has not lost its power.
+    /// </summary>
     public bool CanArrive => world.Truth.IsActive(resource, source)
         && world.Nodes[target.Index] is { HasBooted: true } there && there.PowerGeneration == _generation
         && world.Network.AreConnected(source, target);

@@ -26,7 +26,10 @@ internal sealed class MachineTruth
     /// <summary>When <c>IsSound</c> last changed.</summary>
     public long SoundChangedAt { get; set; }
 
-    /// <summary>Until when the current daemon or the clock was frozen or slow: <c>long.MaxValue</c> while it still is, and null if neither ever was.</summary>
+    /// <summary>
+    /// Until when the current daemon or the clock was frozen or slow: <c>long.MaxValue</c> while it still is, and null
+    /// if neither ever was.
+    /// </summary>
     public long? HamperedUntil { get; private set; }
 
     /// <summary>When it last had worse links than others; -1 for never.</summary>

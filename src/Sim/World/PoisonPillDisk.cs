@@ -34,7 +34,11 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
     public ulong ReaderFor(PowerSession session, DeviceFaultKind? how) => SlotFor(session, how).Reader;
 
-    /// <summary>Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader. In the reply, <c>Life</c> is the incarnation that the pill names, or zero.</summary>
+    /// <summary>
+    /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
+    /// (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader.
+    /// In the reply, <c>Life</c> is the incarnation that the pill names, or zero.
+    /// </summary>
     public void Ask(PowerSession session, DeviceFault? fault)
     {
         var call = session.Call;

@@ -65,7 +65,9 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         };
     }
 
-    /// <summary>Starts or stops the site's resources as its lease demands, polls the arbiters, and sets the next timer.</summary>
+    /// <summary>
+    /// Starts or stops the site's resources as its lease demands, polls the arbiters, and sets the next timer.
+    /// </summary>
     public void Advance()
     {
         var now = Now;

@@ -325,7 +325,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _world.Simulation.Schedule(StartPoll, new Occurrence(this, Starting, _node.IncarnationCount, Number: 0, run));
     }
 
-    /// <summary>Decides at random whether an interrupted action has taken effect, and if so applies the effect.</summary>
+    /// <summary>
+    /// Decides at random whether an interrupted action has taken effect, and if so applies the effect.
+    /// </summary>
     private bool DrawEffect(AgentRun run)
     {
         var hasOccurred = run.HasEffect && _random.CoinFlip();

@@ -135,7 +135,9 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         if (install.MayWriteLater && node.Disk.Error != "") SetWritten(previous);
     }
 
-    /// <summary>Records the older file that stays on the disk after a failed write; null once the disk has the running file.</summary>
+    /// <summary>
+    /// Records the older file that stays on the disk after a failed write; null once the disk has the running file.
+    /// </summary>
     private void SetWritten(ClusterConfiguration? written)
     {
         var state = written is null ? FileState.Same : FileState.Unwritten;

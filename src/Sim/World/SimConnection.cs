@@ -81,7 +81,10 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
 
     private void Post(Event heard) => node.Schedule(delay: 0, NodeInput.Command, number: 0, heard);
 
-    /// <summary>Moves waiting answers into the socket. If some still wait (<c>HasNews</c>), starts the read timeout (<c>Patience</c>).</summary>
+    /// <summary>
+    /// Moves waiting answers into the socket. If some still wait (<c>HasNews</c>), starts the read timeout
+    /// (<c>Patience</c>).
+    /// </summary>
     private void Fill()
     {
         while (!HasEnded && _socket.Count < Room && calls.Next() is { } response)

@@ -22,7 +22,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private const int Synced = 0;
     private const int Drained = 1;
 
-    /// <summary>How long after acknowledging a write the disk persists it, if the run's option <c>DisksLie</c> is set.</summary>
+    /// <summary>
+    /// How long after acknowledging a write the disk persists it, if the run's option <c>DisksLie</c> is set.
+    /// </summary>
     private static readonly SpanDistribution LyingDrain =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(40), TimeSpan.FromMilliseconds(400));
 

@@ -159,7 +159,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         Publish(input);
         if (Procedure is { } procedure)
         {
-            var mustStopPrimary = Server.IsPrimary && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping;
+            var mustStopPrimary =
+                Server.IsPrimary && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping;
             if (procedure.Round != _round || mustStopPrimary) all.OnSeen(procedure);
         }
         _round = Procedure?.Round ?? 0;

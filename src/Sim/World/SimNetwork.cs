@@ -233,7 +233,8 @@ internal sealed class SimNetwork
         var random = link.RandomSourceFor(sent.Original);
         var quality = link.Quality;
         long waits = 0;
-        var isBlocked = link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits));
+        var isBlocked =
+            link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits));
         if (isBlocked || DrawLoss(random, link, quality, sent.Original))
         {
             Lost++;
@@ -247,7 +248,9 @@ internal sealed class SimNetwork
         if (random.Happens(quality.Duplicate)) Deliver(random, quality, from, to, sent, waits);
     }
 
-    /// <summary>Decides at random whether a packet is lost. A heartbeat of one network suffers that network's own loss.</summary>
+    /// <summary>
+    /// Decides at random whether a packet is lost. A heartbeat of one network suffers that network's own loss.
+    /// </summary>
     private static bool DrawLoss(in RandomSource random, SimLink link, LinkQuality quality, Message message) =>
         message is NetworkBeat beat
             ? random.Happens(link.State.CommonLoss) || random.Happens(link.State.Losses[beat.Network])

@@ -41,7 +41,10 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
         _fetched = fetched;
     }
 
-    /// <summary>Sets the present data aside and begins the job: an upgrade if the procedure has a <c>From</c> version, else a restore.</summary>
+    /// <summary>
+    /// Sets the present data aside and begins the job: an upgrade if the procedure has a <c>From</c> version, else a
+    /// restore.
+    /// </summary>
     /// <param name="present">The data that is in the data directory.</param>
     /// <param name="keptWal">The WAL that is on this node.</param>
     /// <param name="old">For an upgrade: the data of the last primary, if this node has it.</param>
@@ -70,7 +73,10 @@ internal sealed class SimProcedureWorker(SimReplication all, RandomSource random
                 : null;
     }
 
-    /// <summary>Ends the check or the job once its time is up. A null <c>Failure</c> means that the work still runs, and an empty one that it has succeeded.</summary>
+    /// <summary>
+    /// Ends the check or the job once its time is up. A null <c>Failure</c> means that the work still runs, and an
+    /// empty one that it has succeeded.
+    /// </summary>
     public void Proceed()
     {
         if (Work is not { Failure: null } work || all.NowMs < _endsAtMs) return;

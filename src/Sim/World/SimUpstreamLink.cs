@@ -14,7 +14,9 @@ internal sealed class SimUpstreamLink(SimReplication all, RandomSource random)
     private long _attachedAtMs, _receiverEndsAtMs;
     private bool _isLoaded, _hasStreamed, _hasFailed;
 
-    /// <summary>Whether the standby is configured to stream from its upstream. It connects only after a reload.</summary>
+    /// <summary>
+    /// Whether the standby is configured to stream from its upstream. It connects only after a reload.
+    /// </summary>
     public bool IsAttached { get; private set; }
 
     public bool IsChecking { get; private set; }

@@ -120,7 +120,10 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// <summary>Holds a request back, and retries it the next time that a fault ends.</summary>
     public void Hang(Action retry) => _hanging.Add(retry);
 
-    /// <summary>Records the newest vote in a ledger that a witness has stored. The vote is stolen if a clone has got it while its original is active.</summary>
+    /// <summary>
+    /// Records the newest vote in a ledger that a witness has stored. The vote is stolen if a clone has got it while
+    /// its original is active.
+    /// </summary>
     public void OnWritten(string name, GrantLedger ledger)
     {
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;

@@ -31,7 +31,10 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     public NodeId? Owner => node.Id;
 
-    /// <summary>Handles a driver call. The actions are named for the machine's fate: <c>KeepOn</c> feeds the watchdog, <c>On</c> stops it, and <c>Off</c> makes it reset the machine after a second.</summary>
+    /// <summary>
+    /// Handles a driver call. The actions are named for the machine's fate: <c>KeepOn</c> feeds the watchdog, <c>On</c>
+    /// stops it, and <c>Off</c> makes it reset the machine after a second.
+    /// </summary>
     public void Do(int component, PowerCall call)
     {
         if (call.Action == PowerAction.KeepOn && _calls.Count > 0)

@@ -2,13 +2,19 @@ using Ocf.Lab;
 
 namespace Ocf.Cli;
 
-/// <summary>The <see cref="KnownDifference"/>s in the environment of an agent. <c>docs/reference/pacemaker-differences.md</c> explains each under its name. In a difference, <c>Pacemaker</c> and <c>Ocf</c> hold the variable's value under that stack, and are empty if the stack does not set it.</summary>
+/// <summary>
+/// The <see cref="KnownDifference"/>s in the environment of an agent. <c>docs/reference/pacemaker-differences.md</c>
+/// explains each under its name. In a difference, <c>Pacemaker</c> and <c>Ocf</c> hold the variable's value under that
+/// stack, and are empty if the stack does not set it.
+/// </summary>
 internal static class KnownVariables
 {
     /// <summary>The actions of a clone's transition, in the order in which they are carried out.</summary>
     private static readonly string[] Phases = ["demote", "stop", "start", "promote"];
 
-    /// <summary>The values of LIST in the variables <c>CRM_meta_notify_LIST_uname</c> and <c>CRM_meta_notify_LIST_resource</c>.</summary>
+    /// <summary>
+    /// The values of LIST in the variables <c>CRM_meta_notify_LIST_uname</c> and <c>CRM_meta_notify_LIST_resource</c>.
+    /// </summary>
     private static readonly string[] Lists =
         [.. Phases, "active", "inactive", "promoted", "unpromoted", "master", "slave"];
 
@@ -38,7 +44,9 @@ internal static class KnownVariables
             && Lists.Contains(list) && StateAt(theirs, phase) == StateAt(ours, phase)),
     ];
 
-    /// <summary>Returns the value that Pacemaker implies by leaving the variable unset, or null if there is none.</summary>
+    /// <summary>
+    /// Returns the value that Pacemaker implies by leaving the variable unset, or null if there is none.
+    /// </summary>
     private static string? DefaultOf(Difference it, ComparedPhase phase) => it.Variable switch
     {
         "CRM_meta_globally_unique" => "false",
@@ -68,7 +76,8 @@ internal static class KnownVariables
 
         string Text(IEnumerable<string> nodes) => string.Join(' ', nodes.Where(Counts).Order(StringComparer.Ordinal));
 
-        // Leaves out nodes in another partition, and other instances that start or stop in the same phase: those may do so before, with or after the instance of this call.
+        // Leaves out nodes in another partition, and other instances that start or stop in the same phase: those may do
+        // so before, with or after the instance of this call.
         bool Counts(string node) => node == call.Node || !(phase.AreApart(node, call.Node)
             || (action is "start" or "stop" && phase.Ocf.CallsOf(call.Resource, node, action).Any()));
     }

@@ -25,7 +25,9 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
 
     public IEnumerable<RecordedOutage> Outages => recording.Outages.Where(each => Has(each.Begin) && Has(each.End));
 
-    /// <summary>Formats a call as its action, followed by the exit code unless that is 0, such as <c>start(1)</c>.</summary>
+    /// <summary>
+    /// Formats a call as its action, followed by the exit code unless that is 0, such as <c>start(1)</c>.
+    /// </summary>
     public static string TextOf(RecordedCall call) =>
         call.Action + call.ExitCode switch { 0 => "", null => "(killed)", var code => $"({code})" };
 
@@ -63,7 +65,10 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public RecordedCall? LastCallOf(RecordedInstance instance) => recording.Calls.LastOrDefault(
         call => (call.Resource, call.Node) == (instance.Resource, instance.Node) && call.Begin < to.At);
 
-    /// <summary>Returns whether a monitor that ended before the instance's first action reported a state that differs from the placement in <see cref="Before"/>.</summary>
+    /// <summary>
+    /// Returns whether a monitor that ended before the instance's first action reported a state that differs from the
+    /// placement in <see cref="Before"/>.
+    /// </summary>
     private bool MonitorFoundUnexpectedRole(string resource, string node) =>
         CallsOf(resource, node, "monitor").Any(call => call.End <= ActionsOf(resource, node).FirstOrDefault()?.Begin
             && !Before.Contains(new(resource, node, call.ExitCode == AgentVerdict.RunningPromoted)));

@@ -10,7 +10,8 @@ internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
 {
     public IEnumerable<ComparedPhase> Phases()
     {
-        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous phase; the first starts with the cluster, which is written as null.
+        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous
+        // phase; the first starts with the cluster, which is written as null.
         RecordedRest? theirs = null, ours = null;
         foreach (var next in Ocf.Rests)
         {

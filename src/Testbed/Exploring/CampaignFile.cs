@@ -53,7 +53,10 @@ internal static class CampaignFile
 
     public static CampaignReport Read(string path) => Read(path, CampaignJson.Format, ReadReport);
 
-    /// <summary>Parses a result file with <c>read</c>. Fails the command unless the file has the expected format and was written by this version of the program.</summary>
+    /// <summary>
+    /// Parses a result file with <c>read</c>. Fails the command unless the file has the expected format and was written
+    /// by this version of the program.
+    /// </summary>
     public static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
         Text(json, "format") == format && Text(json, "version") == VersionAction.Version
             ? read(json)

@@ -28,7 +28,10 @@ internal sealed record CampaignReport(
     public bool RemarksFail(Tally tally) =>
         IsStrict && tally.Outcome == Outcome.Pass && tally.ReportedRemarks.Count > 0;
 
-    /// <summary>Returns the exit code for one scenario, given the outcome that it expects. A scenario that is meant to fail succeeds only if something failed, and one with an unknown outcome always succeeds.</summary>
+    /// <summary>
+    /// Returns the exit code for one scenario, given the outcome that it expects. A scenario that is meant to fail
+    /// succeeds only if something failed, and one with an unknown outcome always succeeds.
+    /// </summary>
     public int CodeOf(Tally tally) => tally.Outcome switch
     {
         Outcome.Unknown => Cli.ExitCode.Success,

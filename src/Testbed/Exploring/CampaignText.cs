@@ -60,7 +60,8 @@ internal static class CampaignText
                 + "widen --slot or --span, or set --from to a time at which nodes exchange messages");
         var cutShort = tally.Seeds - tally.Exhausted - tally.WithoutChoice;
         if (cutShort > 0)
-            writer.WriteLine($"  not exhausted: a failure or the limit of runs has ended {Words.Count(cutShort, "seed")}");
+            writer.WriteLine(
+                $"  not exhausted: a failure or the limit of runs has ended {Words.Count(cutShort, "seed")}");
     }
 
     private static void Write(LimitTally limit, string repeat, Terminal terminal)

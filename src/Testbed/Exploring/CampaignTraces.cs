@@ -1,7 +1,8 @@
 namespace Ocf.Cli;
 
 /// <summary>
-/// Writes the traces of a search beside its result: one file for each failed run that the report shows. A file's name does not depend on the shard that wrote it, so all shards can share one folder.
+/// Writes the traces of a search beside its result: one file for each failed run that the report shows. A file's name
+/// does not depend on the shard that wrote it, so all shards can share one folder.
 /// </summary>
 internal static class CampaignTraces
 {
@@ -15,7 +16,9 @@ internal static class CampaignTraces
                 claim.Replace(failure => Written(folder, name, failure));
     }
 
-    /// <summary>Writes the failure's trace, if it has one, and returns the failure with the file's path instead.</summary>
+    /// <summary>
+    /// Writes the failure's trace, if it has one, and returns the failure with the file's path instead.
+    /// </summary>
     private static FoundFailure Written(string folder, string name, FoundFailure failure)
     {
         if (failure.Trace is not { } trace) return failure;

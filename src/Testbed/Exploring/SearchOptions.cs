@@ -7,7 +7,9 @@ namespace Ocf.Cli;
 
 /// <summary>The search strategy and its parameters, as given on the command line.</summary>
 /// <param name="Slot">Inputs that a node receives within this time may be delivered in any order.</param>
-/// <param name="Depth">For pct, how many inputs must come in a certain order; for Coyote, the scheduler's bound.</param>
+/// <param name="Depth">
+/// For pct, how many inputs must come in a certain order; for Coyote, the scheduler's bound.
+/// </param>
 /// <param name="From">The virtual time from which a depth-first search tries orders; null for the first fault.</param>
 /// <param name="Span">For how much virtual time a depth-first search tries orders.</param>
 /// <param name="Orders">The maximum number of orders that a depth-first search tries for one seed.</param>

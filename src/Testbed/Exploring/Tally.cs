@@ -53,7 +53,9 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 
     public TimeSpan VirtualTime { get; private set; }
 
-    /// <summary>The sum of the hashes of all runs. A sum does not depend on the order in which runs are added.</summary>
+    /// <summary>
+    /// The sum of the hashes of all runs. A sum does not depend on the order in which runs are added.
+    /// </summary>
     public ulong Hash { get; private set; }
 
     /// <summary>Adds the result of one run.</summary>
@@ -125,7 +127,9 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Remarks.Add(other.Remarks);
     }
 
-    /// <summary>Merges each limit into the entry at the same position, and keeps the command of the worst seed.</summary>
+    /// <summary>
+    /// Merges each limit into the entry at the same position, and keeps the command of the worst seed.
+    /// </summary>
     /// <param name="limits">In the order of the scenario file.</param>
     public void AddLimits(IEnumerable<(LimitTally Counts, string Repeat)> limits)
     {
@@ -158,7 +162,9 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Hash = unchecked(Hash + hash);
     }
 
-    /// <summary>Finds or adds the tally of a claim. The entry for bugs always stays last, no matter when the first bug is found.</summary>
+    /// <summary>
+    /// Finds or adds the tally of a claim. The entry for bugs always stays last, no matter when the first bug is found.
+    /// </summary>
     public ClaimTally ClaimFor(string id, string kind, string text, int line)
     {
         foreach (var claim in Claims)

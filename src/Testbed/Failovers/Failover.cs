@@ -1,7 +1,9 @@
 namespace Ocf.Cli;
 
 /// <summary>The measured timing of one failover.</summary>
-/// <param name="Ends">For each of <see cref="Phases"/>, the time from the node's death to the end of that phase.</param>
+/// <param name="Ends">
+/// For each of <see cref="Phases"/>, the time from the node's death to the end of that phase.
+/// </param>
 internal sealed record Failover(IReadOnlyList<TimeSpan> Ends)
 {
     /// <summary>The name of each phase, and the event that ends it.</summary>

@@ -4,7 +4,10 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>Three real nodes with one resource, whose agent logs when each of its actions begins and ends. The log is the file <c>actions</c>. The resource runs on a node while that node's state file is not empty.</summary>
+/// <summary>
+/// Three real nodes with one resource, whose agent logs when each of its actions begins and ends. The log is the file
+/// <c>actions</c>. The resource runs on a node while that node's state file is not empty.
+/// </summary>
 internal sealed class TimedCluster : IDisposable
 {
     private const int Nodes = 3;
@@ -78,7 +81,10 @@ internal sealed class TimedCluster : IDisposable
         return await UntilStartedAsync(began, stop);
     }
 
-    /// <summary>Makes the resource fail just after a monitor, by emptying its state file, and waits for the restart. The resource is moved to another node from time to time.</summary>
+    /// <summary>
+    /// Makes the resource fail just after a monitor, by emptying its state file, and waits for the restart. The
+    /// resource is moved to another node from time to time.
+    /// </summary>
     /// <returns>How long the restart took beyond one interval and the time of the agent.</returns>
     public async Task<TimeSpan> FailAsync(CancellationToken stop)
     {

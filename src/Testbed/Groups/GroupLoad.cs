@@ -97,7 +97,10 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         }
     }
 
-    /// <summary>Sends until <c>count</c> messages have been sent in total, or the window is full. Each message begins with the timestamp of its sending.</summary>
+    /// <summary>
+    /// Sends until <c>count</c> messages have been sent in total, or the window is full. Each message begins with the
+    /// timestamp of its sending.
+    /// </summary>
     private void SendUpTo(Group place, long count)
     {
         for (; _sent < count && _sent - Volatile.Read(ref _received) < _buffers.Length; _sent++)

@@ -4,7 +4,8 @@ using System.Globalization;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The results of one stack under one load, over all senders. The percentiles are those of the latency, in microseconds.
+/// The results of one stack under one load, over all senders. The percentiles are those of the latency, in
+/// microseconds.
 /// </summary>
 /// <param name="Window">The maximum number of messages that each sender has in flight.</param>
 /// <param name="Offered">The offered messages per second of all senders; zero for as many as the nodes accept.</param>

@@ -80,7 +80,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// </summary>
     public NodeSet AbsentSinceOff { get; private set; }
 
-    /// <summary>Records what the event reports about the cluster's identity, its rivals or the replicated state.</summary>
+    /// <summary>
+    /// Records what the event reports about the cluster's identity, its rivals or the replicated state.
+    /// </summary>
     public void Identify(Event @event)
     {
         if (@event is Started started)

@@ -4,15 +4,20 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// An administrator replaces the cluster file (paper 4.7). The answer comes when the change is committed or refused. The change goes on even if the client disconnects, and repeating the request changes nothing.
+/// An administrator replaces the cluster file (paper 4.7). The answer comes when the change is committed or refused.
+/// The change goes on even if the client disconnects, and repeating the request changes nothing.
 /// </summary>
-/// <param name="File">The whole cluster file. This request may exceed the usual frame size by the size of the file.</param>
+/// <param name="File">
+/// The whole cluster file. This request may exceed the usual frame size by the size of the file.
+/// </param>
 /// <param name="Expected">The revision that the file was made from, or null to replace any revision.</param>
 /// <param name="Timeout">The time within which the request is answered, at most an hour.</param>
 /// <param name="IsForced">Overrides the objections that can be forced, but never the expected revision.</param>
 /// <param name="IsDryRun">The change is only validated.</param>
 /// <param name="SkipsAgents">No agent is asked whether the parameters are valid.</param>
-/// <param name="By">The author shown in the revision history, such as <c>root@alice</c>. The audit trail names the real user.</param>
+/// <param name="By">
+/// The author shown in the revision history, such as <c>root@alice</c>. The audit trail names the real user.
+/// </param>
 /// <param name="Command">For the audit trail: the command line that has made the file, without secrets.</param>
 [Wire(40, 0), Since(3), ReleasedAt(3)]
 public sealed partial record ChangeConfiguration(
@@ -103,7 +108,9 @@ public sealed partial record ChangeDecided(
 }
 
 /// <summary>An administrator reads the cluster file that this node runs. That needs no quorum.</summary>
-/// <param name="AtLeast">The answer waits until the node has applied this revision or a later one, or has failed to apply it.</param>
+/// <param name="AtLeast">
+/// The answer waits until the node has applied this revision or a later one, or has failed to apply it.
+/// </param>
 /// <param name="Timeout">After this time, at most an hour, the node answers with what it runs.</param>
 [Wire(40, 2), Since(3)]
 public sealed partial record GetConfiguration(ulong AtLeast, TimeSpan Timeout) : ClientRequest

@@ -212,7 +212,10 @@ internal sealed class RemovalGuard(ChangeContext context)
     private bool MayJoin(NodeSet nodes) => !nodes.IsEmpty && _promised is var (joiners, installed)
         && (joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0);
 
-    /// <summary>Returns which of the nodes are off: known off to fencing, or absent with a proof that their last incarnation has ended. Without fencing, every absent node counts as off.</summary>
+    /// <summary>
+    /// Returns which of the nodes are off: known off to fencing, or absent with a proof that their last incarnation has
+    /// ended. Without fencing, every absent node counts as off.
+    /// </summary>
     private NodeSet FindOff(NodeSet nodes)
     {
         if (!context.Configuration.Properties.FencingEnabled) return nodes - context.Present;

@@ -172,7 +172,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private static bool Moves(NodeConfiguration now, NodeConfiguration next) =>
         now.Address != "" && (now.Port != next.Port || !now.Addresses.Any(next.Addresses.Contains));
 
-    /// <summary>Returns the settings to which a node must never revert, so that their change must be written at once.</summary>
+    /// <summary>
+    /// Returns the settings to which a node must never revert, so that their change must be written at once.
+    /// </summary>
     private static IEnumerable<Setting> BindingSettingsOf(ClusterConfiguration cluster) =>
         SettingList.Of(cluster).All.Where(each => each.Path.Split('.')[0]
             is "nodes" or "networks" or "quorum" or "timing" or "tickets" or "fencing" or "fencing-topology");

@@ -111,7 +111,10 @@ internal sealed class ChangeAttempt(
         }
     }
 
-    /// <summary>Handles the result of reading the attributes, reading the history, or one write. After writing revision 0 (see <c>Commit</c>), the attempt reads the history again to write the requested file.</summary>
+    /// <summary>
+    /// Handles the result of reading the attributes, reading the history, or one write. After writing revision 0 (see
+    /// <c>Commit</c>), the attempt reads the history again to write the requested file.
+    /// </summary>
     public void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
         if (_readsAttributes) OnAttributes(done);
@@ -124,7 +127,10 @@ internal sealed class ChangeAttempt(
         else ReadHistory(effects);
     }
 
-    /// <summary>Takes the next step, unless the attempt has ended or waits for something. It first parses the committed revisions that this node does not run, then validates the file and commits it.</summary>
+    /// <summary>
+    /// Takes the next step, unless the attempt has ended or waits for something. It first parses the committed
+    /// revisions that this node does not run, then validates the file and commits it.
+    /// </summary>
     public void Advance(Effects effects)
     {
         if (Answer is not null || IsVoid || MayHaveCommitted) return;
@@ -159,7 +165,9 @@ internal sealed class ChangeAttempt(
     }
 
     /// <summary>
-    /// Asks for the modes that were set by command to be copied into the file, and returns true if the attempt must wait for the copy. Otherwise a nightly run of configuration management could arm fencing in the middle of planned work.
+    /// Asks for the modes that were set by command to be copied into the file, and returns true if the attempt must
+    /// wait for the copy. Otherwise a nightly run of configuration management could arm fencing in the middle of
+    /// planned work.
     /// </summary>
     private bool AwaitsModes(ParsedFile running, ParsedFile file, Effects effects)
     {
@@ -190,7 +198,9 @@ internal sealed class ChangeAttempt(
         if (IsExpected() && TryAccept(running, file, effects)) Correction = corrected;
     }
 
-    /// <summary>Returns true if the node runs the revision that the request expects, and otherwise refuses the request.</summary>
+    /// <summary>
+    /// Returns true if the node runs the revision that the request expects, and otherwise refuses the request.
+    /// </summary>
     private bool IsExpected()
     {
         if (!_canCommit || request.Expected is not { } expected || expected == context.Revision) return true;

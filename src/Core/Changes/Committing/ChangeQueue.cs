@@ -78,7 +78,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             _attempt?.Advance(effects);
             if (_attempt is null or { IsVoid: true })
             {
-                // A step of a procedure is not retried, and does not start in a later view, because another member may drive the procedure in that view and may have ended it.
+                // A step of a procedure is not retried, and does not start in a later view, because another member may
+                // drive the procedure in that view and may have ended it.
                 if (first.Request.IsOfProcedure && (_attempt is not null || first.View != context.View?.Id))
                 {
                     End(

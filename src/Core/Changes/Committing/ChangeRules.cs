@@ -126,7 +126,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     private static Resource? Find(Resource resource, ClusterConfiguration cluster) =>
         cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
 
-    /// <summary>While nodes of an earlier release are in the cluster, objects to each group that the change deletes, stops probing on some node, or in which it removes or redefines a resource. Those nodes would not stop the group.</summary>
+    /// <summary>
+    /// While nodes of an earlier release are in the cluster, objects to each group that the change deletes, stops
+    /// probing on some node, or in which it removes or redefines a resource. Those nodes would not stop the group.
+    /// </summary>
     private IEnumerable<Objection> JudgeLevel() =>
         from @group in context.Level < FeatureLevel.Definitions ? _now.Groups : []
         let kept = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
@@ -309,7 +312,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             return new Objection(
                 $"until all nodes are upgraded, a change of its watchdog can reset '{name}', or let it count as reset "
                 + "while it runs; finish the upgrade", CanBeForced: true);
-        // An absent node still runs its old watchdog. That is safe if the file has none, or one of the same kind that is no faster.
+        // An absent node still runs its old watchdog. That is safe if the file has none, or one of the same kind that
+        // is no faster.
         var isCovered = then.Terms == default || (now.Terms != default && now.Terms.HasPill == then.Terms.HasPill
             && now.Terms.Timeout <= then.Terms.Timeout);
         return isCovered

@@ -55,7 +55,9 @@ internal sealed class TrialIntake(ChangeContext context)
     {
         public List<string> Parts { get; } = [];
 
-        /// <summary>The id of the call that checks the file on this machine, or zero until all parts have arrived.</summary>
+        /// <summary>
+        /// The id of the call that checks the file on this machine, or zero until all parts have arrived.
+        /// </summary>
         public long Call { get; set; }
 
         public TrialResult? Result { get; set; }

@@ -60,7 +60,9 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         else effects.Answer(request.Call, refusal);
     }
 
-    /// <summary>Whether the procedure is the one that the call requests, so that the call can wait for its result.</summary>
+    /// <summary>
+    /// Whether the procedure is the one that the call requests, so that the call can wait for its result.
+    /// </summary>
     private static bool IsRequestedBy(Call call, Procedure? procedure)
     {
         var request = call.Request;
@@ -70,7 +72,10 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         return !wasCancelledBeforeCall && !lacksForce;
     }
 
-    /// <summary>Advances one call: it follows a running procedure with the same goal, or else waits for its turn, checks its own procedure and stores it. Returns the answer, or null while the call must wait.</summary>
+    /// <summary>
+    /// Advances one call: it follows a running procedure with the same goal, or else waits for its turn, checks its own
+    /// procedure and stores it. Returns the answer, or null while the call must wait.
+    /// </summary>
     private ChangeDecided? Serve(Call call, Effects effects)
     {
         var request = call.Request;
@@ -147,7 +152,9 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         /// <summary>The round that checks the requested procedure without changing anything.</summary>
         public ProcedureRound? Check { get; set; }
 
-        /// <summary>The latest procedure when that check began. The check is repeated if another has followed.</summary>
+        /// <summary>
+        /// The latest procedure when that check began. The check is repeated if another has followed.
+        /// </summary>
         public Procedure? CheckedAfter { get; set; }
 
         /// <summary>The remarks of the last completed check.</summary>
@@ -159,7 +166,9 @@ internal sealed class ProcedureCalls(ChangeContext context, ProcedureDriver driv
         /// <summary>Whether the latest procedure is the one that this call requested.</summary>
         public bool Follows { get; set; }
 
-        /// <summary>Whether the call has ever followed a procedure, so that it cannot report that nothing was done.</summary>
+        /// <summary>
+        /// Whether the call has ever followed a procedure, so that it cannot report that nothing was done.
+        /// </summary>
         public bool MayHaveBegun { get; set; }
     }
 }

@@ -45,7 +45,9 @@ internal sealed class RemovalRound(ProcedureTools tools, Procedure procedure, St
         return judgesLeave ? CheckLeave(node, effects) : _changed;
     }
 
-    /// <summary>Asks the resource manager what would happen if the node left. Returns null until it has answered.</summary>
+    /// <summary>
+    /// Asks the resource manager what would happen if the node left. Returns null until it has answered.
+    /// </summary>
     private RoundEnd? CheckLeave(NodeId node, Effects effects)
     {
         // Only the standard resource manager can make that forecast.

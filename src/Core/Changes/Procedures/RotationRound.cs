@@ -36,7 +36,8 @@ internal sealed class RotationRound(ProcedureTools tools, Procedure procedure, b
     protected override RoundEnd? Run(ParsedFile running, Effects effects)
     {
         if (running.KeyFiles is not [var key, ..]) return Because(RoundEnd.Refused, "the cluster file names no key");
-        // The running keys show the step: the old key alone, both keys, or the new key alone. An empty NewKey means that the round generates the key.
+        // The running keys show the step: the old key alone, both keys, or the new key alone. An empty NewKey means
+        // that the round generates the key.
         var isFirst = key == Goal.OldKey && key != Goal.NewKey;
         var hasBoth = running.KeyFiles.Count > 1;
         var wantsAnotherKey = isFirst || (Goal.NewKey != "" && Goal.NewKey != key);

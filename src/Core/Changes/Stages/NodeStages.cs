@@ -117,7 +117,9 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
         }
     }
 
-    /// <summary>Keeps the timer running while any entry is unsettled, and settles at most one entry each time it fires.</summary>
+    /// <summary>
+    /// Keeps the timer running while any entry is unsettled, and settles at most one entry each time it fires.
+    /// </summary>
     /// <param name="isChanging">A change is under way at this node, and may have written entries.</param>
     public void Advance(bool isChanging, Effects effects)
     {
@@ -146,7 +148,10 @@ internal sealed class NodeStages(ChangeContext context, RevisionFollower followe
     private bool IsBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
         && (node == Leaving || Find(node)?.Entry is { Stage: NodeStage.Removed, Awaits: > 0 });
 
-    /// <summary>Whether the entry is unsettled and this node must settle it. That falls to the member that wrote the entry (its sponsor), or to the coordinator while that member is away.</summary>
+    /// <summary>
+    /// Whether the entry is unsettled and this node must settle it. That falls to the member that wrote the entry (its
+    /// sponsor), or to the coordinator while that member is away.
+    /// </summary>
     private bool IsToSettle(StageEntry entry) => entry.Awaits > 0
         && context.Self == (context.Present.Contains(entry.Sponsor) ? entry.Sponsor : context.View?.Coordinator);
 

@@ -59,7 +59,10 @@ internal sealed class Strangers(ChangeContext context, NodeStages stages, Remova
         removal.AskForProofs(node, effects);
     }
 
-    /// <summary>Whether the sender shows that it was added after its removal, or has no tombstone and belongs to this cluster and generation.</summary>
+    /// <summary>
+    /// Whether the sender shows that it was added after its removal, or has no tombstone and belongs to this cluster
+    /// and generation.
+    /// </summary>
     private bool IsNewMember(OutsiderHeard heard) => (heard.Message, stages.EntryOf(heard.Node)) switch
     {
         (AddedAgain added, { Stage: NodeStage.Removed } tombstone) => added.Revision > tombstone.Revision,

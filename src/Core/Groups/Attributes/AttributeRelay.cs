@@ -198,6 +198,9 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             effects.Send(given.From, new RelayedCommandDone(given.Asked.View, given.Asked.Number, result));
     }
 
-    /// <summary>A remote node's command that this node has submitted, with the value that it writes to the marker and the revision that it expects the marker to have.</summary>
+    /// <summary>
+    /// A remote node's command that this node has submitted, with the value that it writes to the marker and the
+    /// revision that it expects the marker to have.
+    /// </summary>
     private sealed record Given(NodeId From, CommandRelayed Asked, string Mark, ulong Revision);
 }

@@ -91,7 +91,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     {
         Invariant.That(_view is not null);
         Invariant.That(_received > 0 || relayed.IsWhole); // The first message has all attributes.
-        // The parts of one list must agree on whether it is complete. If not, report the coordinator's message as faulty.
+        // The parts of one list must agree on whether it is complete. If not, report the coordinator's message as
+        // faulty.
         if (_received > 0 && _unfinished is { } last && last.IsWhole != relayed.IsWhole)
         {
             effects.Dispute(_view.Coordinator, relayed);

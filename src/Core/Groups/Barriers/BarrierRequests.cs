@@ -7,7 +7,9 @@ namespace Ocf.Groups;
 /// others must name the same rules.
 /// </summary>
 /// <param name="Count">With <see cref="BarrierParties.Count"/>: how many parties a generation has.</param>
-/// <param name="Nodes">With <see cref="BarrierParties.Nodes"/>: the names of the nodes that must each have a party.</param>
+/// <param name="Nodes">
+/// With <see cref="BarrierParties.Nodes"/>: the names of the nodes that must each have a party.
+/// </param>
 [Wire(25, 16), Since(2)]
 public sealed partial record JoinBarrier(
     [Max(SessionLimits.Name)] string Barrier,
@@ -94,7 +96,8 @@ public enum BarrierTimeout
 /// <param name="Generation">Counts from one.</param>
 /// <param name="Party">The id of the party that receives this answer.</param>
 /// <param name="Parties">
-/// For a release: the parties in the order in which they entered. The first is the serial party, which POSIX barriers single out in each generation.
+/// For a release: the parties in the order in which they entered. The first is the serial party, which POSIX barriers
+/// single out in each generation.
 /// </param>
 /// <param name="Nodes">The nodes of the lost parties, or of the stragglers as far as these are known.</param>
 [Wire(25, 18), Since(2)]

@@ -67,7 +67,10 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         if (member.Data.Request.Number == request) EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
     }
 
-    /// <summary>Handles the end of a party's timeout, or the report that the stragglers' nodes are off. The party that requested their fencing is the accuser, and the nodes are the condemned ones.</summary>
+    /// <summary>
+    /// Handles the end of a party's timeout, or the report that the stragglers' nodes are off. The party that requested
+    /// their fencing is the accuser, and the nodes are the condemned ones.
+    /// </summary>
     protected override void OnTimer(Party member, bool areNodesOff)
     {
         Invariant.That(member.Data.Arrival is not null && (!areNodesOff || member.Id == Head.Accuser));
@@ -111,7 +114,10 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         if (Head.Rules.OnLoss == PartyLoss.Shrink) Head = Head with { Nodes = Head.Nodes - lost };
     }
 
-    /// <summary>Releases every generation that is complete. While stragglers are being fenced nobody is released, and the barrier breaks if the accuser stops waiting.</summary>
+    /// <summary>
+    /// Releases every generation that is complete. While stragglers are being fenced nobody is released, and the
+    /// barrier breaks if the accuser stops waiting.
+    /// </summary>
     protected override void Settle()
     {
         Invariant.That(Head.Condemned.IsEmpty == (Head.Accuser == 0));
@@ -140,7 +146,9 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     private static NodeSet NodesOf(IEnumerable<Party> parties) =>
         parties.Aggregate(NodeSet.Empty, (nodes, party) => nodes + party.Call.Node);
 
-    /// <summary>Whether the party belongs to the current generation. A party's id is the revision at which it joined.</summary>
+    /// <summary>
+    /// Whether the party belongs to the current generation. A party's id is the revision at which it joined.
+    /// </summary>
     private bool IsOfGeneration(Party party) => Head.Begun > 0 && Head.Rules.Parties switch
     {
         BarrierParties.Joined => party.Id <= Head.Begun,

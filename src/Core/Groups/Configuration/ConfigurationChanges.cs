@@ -201,7 +201,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         else _restoring = null;
     }
 
-    /// <summary>Asks a peer with another configuration for its revision, and offers it this node's if the peer's protocol level is too low to ask.</summary>
+    /// <summary>
+    /// Asks a peer with another configuration for its revision, and offers it this node's if the peer's protocol level
+    /// is too low to ask.
+    /// </summary>
     private void OnPeerDiffers(Instant now, PeerDiffers differs, Effects effects)
     {
         _dropsEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);

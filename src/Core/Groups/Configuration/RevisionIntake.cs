@@ -19,7 +19,8 @@ internal sealed class RevisionIntake
         var silence = input.Now - _askedAt;
         if ((part.Number, part.Digest) != _fetched)
         {
-            // Switch to another revision only at its first part. A transfer that is making progress yields only to a newer revision.
+            // Switch to another revision only at its first part. A transfer that is making progress yields only to a
+            // newer revision.
             var keepsTransfer = _parts.Count > 0 && part.Number <= _fetched.Number && silence < timing.Token;
             if (part.Index > 0 || keepsTransfer) return null;
             _parts.Clear();

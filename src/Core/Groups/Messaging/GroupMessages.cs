@@ -5,7 +5,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>A member tells the sequencer how many items of the view's total order it has received, and whether it has items to send.</summary>
+/// <summary>
+/// A member tells the sequencer how many items of the view's total order it has received, and whether it has items to
+/// send.
+/// </summary>
 [Wire(11, 9), Since(2)]
 public sealed partial record OrderConfirmed(ViewId View, ulong Received, bool WantsTurn) : Message
 {
@@ -70,7 +73,9 @@ public sealed partial record ItemsOrdered(
 /// <summary>
 /// Sent to the coordinator of a new view: how much of the previous view's order the sender has received.
 /// </summary>
-/// <param name="Last">The id of the last total order that the member took part in; default in a new incarnation.</param>
+/// <param name="Last">
+/// The id of the last total order that the member took part in; default in a new incarnation.
+/// </param>
 [Wire(11, 2), Since(2)]
 public sealed partial record OrderEnds(ViewId View, OrderId Last, ulong Received) : Message
 {
@@ -147,7 +152,9 @@ public sealed partial record OrderEnded(ViewId View) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Reports that all members have the items that the plan requires, so the order of the new view begins.</summary>
+/// <summary>
+/// Reports that all members have the items that the plan requires, so the order of the new view begins.
+/// </summary>
 [Wire(11, 7), Since(2)]
 public sealed partial record OrderBegins(ViewId View) : Message
 {

@@ -166,7 +166,10 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         if (_table.Count > 0 || HasWork) _change.Begin(effects);
     }
 
-    /// <summary>Checks each message of the present view before its handler runs. Returns false, and reports the message, if its sender may not send it or it contradicts this node's state.</summary>
+    /// <summary>
+    /// Checks each message of the present view before its handler runs. Returns false, and reports the message, if its
+    /// sender may not send it or it contradicts this node's state.
+    /// </summary>
     private bool Admits(NodeId from, Message message, Effects effects)
     {
         if ((_change?.View ?? _turns?.View) is not { } view || OrderScreen.ViewOf(message) != view.Id) return true;

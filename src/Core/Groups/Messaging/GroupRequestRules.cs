@@ -15,7 +15,8 @@ internal static class GroupRequestRules
         foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
             if (NodesOf(names, configuration) is { } set) sets.Add(set);
             else return null;
-        // Sets must be listed exactly if the rule uses them. Any two must overlap, so that only one side can have quorum.
+        // Sets must be listed exactly if the rule uses them. Any two must overlap, so that only one side can have
+        // quorum.
         var usesSets = join.Rules.Quorum == GroupQuorumRule.Sets;
         var hasSets = sets.Count > 0;
         if (sets.Count > QuorumSets.MaxSets || hasSets != usesSets) return null;

@@ -90,7 +90,10 @@ public enum GoneReason
 [Wire(11, 27), Since(2)]
 public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : ClientAnswer;
 
-/// <summary>Reports a new view of the cluster, to which all later answers belong. It is sent even if the group's members do not change.</summary>
+/// <summary>
+/// Reports a new view of the cluster, to which all later answers belong. It is sent even if the group's members do not
+/// change.
+/// </summary>
 /// <param name="Nodes">The names of its nodes, oldest first.</param>
 [Wire(11, 31), Since(2)]
 public sealed partial record GroupViewBegins(ulong View, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes)
@@ -164,13 +167,16 @@ public sealed partial record Outsider([Max(255)] string Node, ProgramProcess Pro
 [Wire(11, 30), Since(2)]
 public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 
-/// <summary>A client sends messages to a group. The request is answered once this node has them in the total order.</summary>
+/// <summary>
+/// A client sends messages to a group. The request is answered once this node has them in the total order.
+/// </summary>
 /// <param name="Member">
 /// The number of the open call by which this client joined or listens to the group, or zero.
 /// </param>
 /// <param name="IsSafe">No client receives it before all nodes of the view have it.</param>
 /// <param name="IsPart">
-/// The last of the messages is incomplete, and continues in the next request. That needs <c>Member</c>. A long message succeeds only if each of its parts does.
+/// The last of the messages is incomplete, and continues in the next request. That needs <c>Member</c>. A long message
+/// succeeds only if each of its parts does.
 /// </param>
 /// <param name="NeedsQuorum">It is sent only while the group has quorum.</param>
 /// <param name="Once">
@@ -178,7 +184,9 @@ public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 /// the same answer as the first. Empty for none, and for the parts of a long message.
 /// </param>
 /// <param name="Node">If there is a key: the name of the node to which the request was first sent.</param>
-/// <param name="Life">If there is a key: the incarnation of that node. Any other incarnation or node sends nothing, and answers <c>Unknown</c>.</param>
+/// <param name="Life">
+/// If there is a key: the incarnation of that node. Any other incarnation or node sends nothing, and answers
+/// <c>Unknown</c>.
 /// </param>
 [Wire(11, 19), Since(2)]
 public sealed partial record SayInGroup(
@@ -197,7 +205,9 @@ public sealed partial record SayInGroup(
     /// <summary>The most bytes of all parts of a message.</summary>
     public const int MaxLength = 16 << 20;
 
-    /// <summary>The sender's process, used if it has no <c>Member</c> call. See <see cref="JoinGroup.Process"/>.</summary>
+    /// <summary>
+    /// The sender's process, used if it has no <c>Member</c> call. See <see cref="JoinGroup.Process"/>.
+    /// </summary>
     public ProgramProcess? Process { get; init; }
 
     public override ClientAccess Needs => ClientAccess.Use;

@@ -113,7 +113,10 @@ internal sealed class GroupSenders(GroupTable table, SubscriptionList subscripti
         return needsQuorum && item.Quorum != QuorumCheck.Passed ? GroupOutcome.NoQuorum : null;
     }
 
-    /// <summary>Abandons a long message if its latest part was already answered at the previous check, and no further part has come since.</summary>
+    /// <summary>
+    /// Abandons a long message if its latest part was already answered at the previous check, and no further part has
+    /// come since.
+    /// </summary>
     public void OnRestDue(RestDue due, Effects effects)
     {
         if (subscriptions.Find(due.Group, due.Subscription) is not { } subscription) return;

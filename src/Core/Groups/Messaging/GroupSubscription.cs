@@ -57,7 +57,9 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     /// </summary>
     public (PendingSend Last, int Bytes)? Unfinished { get; set; }
 
-    /// <summary>Whether a <see cref="RestDue"/> timer is pending, which checks that the client goes on with its long message.</summary>
+    /// <summary>
+    /// Whether a <see cref="RestDue"/> timer is pending, which checks that the client goes on with its long message.
+    /// </summary>
     public bool IsWatched { get; set; }
 
     /// <summary>

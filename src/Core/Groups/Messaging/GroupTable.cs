@@ -43,7 +43,9 @@ internal sealed class GroupTable
         return null;
     }
 
-    /// <summary>Returns one page of the groups whose names sort after the given one, each with its number of members.</summary>
+    /// <summary>
+    /// Returns one page of the groups whose names sort after the given one, each with its number of members.
+    /// </summary>
     public IReadOnlyList<GroupSize> After(string name)
     {
         Invariant.That(_groups.Values.All(entry => entry.Members.Count > 0));

@@ -34,7 +34,9 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         Announce();
     }
 
-    /// <summary>Whether the item may come next in the order. During a merge only announcements may, and afterwards none.</summary>
+    /// <summary>
+    /// Whether the item may come next in the order. During a merge only announcements may, and afterwards none.
+    /// </summary>
     public bool Expects(GroupItem item) =>
         item.IsIntroduction ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty;
 

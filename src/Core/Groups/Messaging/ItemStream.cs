@@ -36,7 +36,8 @@ internal sealed class ItemStream(OrderId id)
         Stable = Math.Max(Stable, stable);
         Invariant.That(Stable <= Received);
         var unneeded = (int)(Math.Min(Stable, Delivered) - _before);
-        // Trim once a quarter of the items is unneeded. Batches limit the moves, but trimming early matters too, because the garbage collector copies whatever is still kept.
+        // Trim once a quarter of the items is unneeded. Batches limit the moves, but trimming early matters too,
+        // because the garbage collector copies whatever is still kept.
         if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _before += (ulong)unneeded;

@@ -16,7 +16,10 @@ internal sealed class MemberChanges(
     QuorumRules quorum,
     GroupSenders speakers)
 {
-    /// <summary>Handles a client's request to join, its admission, or the announcement of an existing member in a merge (<c>Present</c>). An announced member is added without any check.</summary>
+    /// <summary>
+    /// Handles a client's request to join, its admission, or the announcement of an existing member in a merge
+    /// (<c>Present</c>). An announced member is added without any check.
+    /// </summary>
     public void OnJoined(GroupItem item, View view, Effects effects)
     {
         var mine = subscriptions.Find(item.Group, item.From);
@@ -44,7 +47,8 @@ internal sealed class MemberChanges(
             return;
         }
 
-        // If no member has the state, the joiner starts it. It cannot do so during a long message, because it will miss that message while the members that wait for the state receive it.
+        // If no member has the state, the joiner starts it. It cannot do so during a long message, because it will miss
+        // that message while the members that wait for the state receive it.
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
             && table.KeeperOf(item.Group) is null && !messages.Unfinished.Any(each => each.Group == item.Group);
         var state = isFirst ? MemberState.Kept : item.State;

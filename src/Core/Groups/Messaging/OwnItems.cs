@@ -34,7 +34,10 @@ internal sealed class OwnItems(NodeId self)
 
     public bool IsFull => Count >= Max || _bytes >= MaxBytes;
 
-    /// <summary>Whether items that cannot be refused, such as the rest of a long message, have filled the queue to twice its limit.</summary>
+    /// <summary>
+    /// Whether items that cannot be refused, such as the rest of a long message, have filled the queue to twice its
+    /// limit.
+    /// </summary>
     public bool IsCongested => Count >= 2 * Max || _bytes >= 2 * MaxBytes;
 
     public GroupServiceTold Service => new(GroupItem.MaxContent, MaxBytes, (ulong)_bytes, IsFull);

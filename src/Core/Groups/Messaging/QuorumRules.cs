@@ -3,7 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Tracks which nodes have members of each group, and whether the group has quorum on this node (paper 4.3.2). When those nodes change, it raises <c>GroupNodesChanged</c>. The <c>GroupQuorum</c> component answers with <c>GroupQuorumDecided</c>, which this class passes on to the clients.
+/// Tracks which nodes have members of each group, and whether the group has quorum on this node (paper 4.3.2). When
+/// those nodes change, it raises <c>GroupNodesChanged</c>. The <c>GroupQuorum</c> component answers with
+/// <c>GroupQuorumDecided</c>, which this class passes on to the clients.
 /// </summary>
 internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptions)
 {
@@ -17,13 +19,18 @@ internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptio
     private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _quorate = new(StringComparer.Ordinal);
 
-    /// <summary>Whether a <c>GroupNodesChanged</c> was raised whose decision may not have arrived yet. The caller pauses delivery meanwhile, and resets this flag.</summary>
+    /// <summary>
+    /// Whether a <c>GroupNodesChanged</c> was raised whose decision may not have arrived yet. The caller pauses
+    /// delivery meanwhile, and resets this flag.
+    /// </summary>
     public bool HasAsked { get; set; }
 
     /// <summary>Whether the group has quorum; null if it has no quorum rule.</summary>
     public bool? IsQuorate(string group) => _quorate.TryGetValue(group, out var isQuorate) ? isQuorate : null;
 
-    /// <summary>Whether another group with these rules may be created. Only dynamic voting (<c>LastView</c>) has a limit.</summary>
+    /// <summary>
+    /// Whether another group with these rules may be created. Only dynamic voting (<c>LastView</c>) has a limit.
+    /// </summary>
     public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
         || table.Names.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamic;
 
@@ -40,7 +47,9 @@ internal sealed class QuorumRules(GroupTable table, SubscriptionList subscriptio
     }
 
     /// <summary>
-    /// Raises <c>GroupNodesChanged</c> for every group, even an unchanged one, in a new view and after a merge. Dynamic voting identifies a vote by its position in the total order, so all nodes must name the same position. Without this they would not, because each side of a merge learns of the other's members at a different point.
+    /// Raises <c>GroupNodesChanged</c> for every group, even an unchanged one, in a new view and after a merge. Dynamic
+    /// voting identifies a vote by its position in the total order, so all nodes must name the same position. Without
+    /// this they would not, because each side of a merge learns of the other's members at a different point.
     /// </summary>
     public void Renew(ulong view, ulong place, Effects effects)
     {

@@ -76,7 +76,9 @@ internal sealed class StateTransfers(
         subscriptions.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);
     }
 
-    /// <summary>Lets a new member go on without the state, unless a member that has it has appeared since the request.</summary>
+    /// <summary>
+    /// Lets a new member go on without the state, unless a member that has it has appeared since the request.
+    /// </summary>
     public void OnLost(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.StateLost && item.To == default);

@@ -153,7 +153,9 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         else Dispute(batch, effects);
     }
 
-    /// <summary>Reports that the batch contradicts this member's state, so that its sender or this node is at fault.</summary>
+    /// <summary>
+    /// Reports that the batch contradicts this member's state, so that its sender or this node is at fault.
+    /// </summary>
     private static void Dispute(ItemsOrdered batch, Effects effects) =>
         effects.Dispute(batch.Items[0].From.Node, batch);
 

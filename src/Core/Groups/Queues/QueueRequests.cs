@@ -4,7 +4,9 @@ namespace Ocf.Groups;
 
 /// <summary>A client puts a message into a queue. A <see cref="StateChanged"/> gives its number.</summary>
 /// <param name="Priority">From 0, the highest, to 3. A message passes those of lower priorities.</param>
-/// <param name="Once">An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.</param>
+/// <param name="Once">
+/// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
+/// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 [Wire(27, 16), Since(2), ReleasedAt(2)]
 public sealed partial record PutInQueue(

@@ -22,7 +22,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     public const int MaxLength = 10_000;
 
     /// <summary>
-    /// A message's key has a section and a number. The messages that can be handed out (the line) have their priority as the section. These two sections hold the others, and sort after every priority.
+    /// A message's key has a section and a number. The messages that can be handed out (the line) have their priority
+    /// as the section. These two sections hold the others, and sort after every priority.
     /// </summary>
     private const string SetAside = "failed", Paused = "paused";
 
@@ -214,7 +215,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
     private void Update(StateEntry message, QueuedEntry entry) => State.Put(message.Key, message.Value, entry.Pack());
 
     /// <summary>
-    /// Moves a message to another section. A key in the line is numbered by the current revision, so one command can move several messages out of the line but only one into it.
+    /// Moves a message to another section. A key in the line is numbered by the current revision, so one command can
+    /// move several messages out of the line but only one into it.
     /// </summary>
     private void Move(StateEntry message, string place, QueuedEntry entry)
     {

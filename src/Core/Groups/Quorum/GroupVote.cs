@@ -167,7 +167,10 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
 
     private bool HasTried(NodeId node) => _tried.GetValueOrDefault(node) == _now;
 
-    /// <summary>Ends round one. Once all nodes have reported, and include a majority of the last primary and of each unresolved attempt, it persists and announces a new attempt.</summary>
+    /// <summary>
+    /// Ends round one. Once all nodes have reported, and include a majority of the last primary and of each unresolved
+    /// attempt, it persists and announces a new attempt.
+    /// </summary>
     private void Try(Effects effects)
     {
         Invariant.That(_attempt is null && _now.Nodes.Contains(self), _now.Nodes, self);

@@ -42,7 +42,10 @@ internal sealed class SessionProcedure<THead, TMember>(
             load(state, entries.Key).Lose(entries);
     }
 
-    /// <summary>Whether there is no room for another session under the key. New names are refused earlier than existing ones, which must stay usable so that their state value can be cleared to make room.</summary>
+    /// <summary>
+    /// Whether there is no room for another session under the key. New names are refused earlier than existing ones,
+    /// which must stay usable so that their state value can be cleared to make room.
+    /// </summary>
     private bool IsFullFor(StateEditor state, string key)
     {
         var entryCount = state.Below(prefix).Count();

@@ -70,7 +70,10 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
     /// </summary>
     public void OnReplaced() => _joiners &= NodeSet.Of(self);
 
-    /// <summary>Raises <c>StateCurrent</c> when the state first becomes current in the view, and again whenever the joiners that it reports change. The first time, a joiner also submits its own marker.</summary>
+    /// <summary>
+    /// Raises <c>StateCurrent</c> when the state first becomes current in the view, and again whenever the joiners that
+    /// it reports change. The first time, a joiner also submits its own marker.
+    /// </summary>
     public void Report(ViewId view, Effects effects)
     {
         if (_reported?.View != view)

@@ -28,7 +28,9 @@ public sealed class ChangeRetry(SessionSequence? idle)
     /// <summary>The result if the client stops now.</summary>
     public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, Revision: 0);
 
-    /// <summary>Handles the answer to <c>OpenClientSession</c>. It has no revision if the cluster has no sessions.</summary>
+    /// <summary>
+    /// Handles the answer to <c>OpenClientSession</c>. It has no revision if the cluster has no sessions.
+    /// </summary>
     /// <param name="id">A random number, which identifies the new session.</param>
     public void OnOpened(ClientSessionOpened opened, ulong id)
     {

@@ -17,7 +17,8 @@ public sealed record ComponentCommand(StateCommand Command, object? Purpose = nu
 
 /// <summary>What became of a <see cref="ComponentCommand"/>.</summary>
 /// <param name="Result">
-/// The outcome. It may be unknown if this node has installed another node's snapshot meanwhile (see <see cref="StateCommand.Once"/>).
+/// The outcome. It may be unknown if this node has installed another node's snapshot meanwhile (see
+/// <see cref="StateCommand.Once"/>).
 /// </param>
 /// <param name="Seen">The entries under the prefix <c>LooksAt</c> of the request, after the command.</param>
 public sealed record ComponentCommandDone(object Purpose, StateResult Result, IReadOnlyList<StateEntry> Seen) : Event;

@@ -6,13 +6,15 @@ namespace Ocf.Groups;
 /// <summary>The entries that hold operator commands, as of the end of this node's log.</summary>
 /// <param name="Entries">All such entries, in the order of their keys.</param>
 /// <param name="WholeIn">
-/// The view named by the last <see cref="DecisionsWanted"/>, once this node's log has all entries that preceded that view. Until then it is <c>ViewId.None</c>.
+/// The view named by the last <see cref="DecisionsWanted"/>, once this node's log has all entries that preceded that
+/// view. Until then it is <c>ViewId.None</c>.
 /// </param>
 /// <param name="IsAgreed">The entries are committed, so no later leader can undo them.</param>
 public sealed record DecisionsLogged(IReadOnlyList<ClusterEntry> Entries, ViewId WholeIn, bool IsAgreed) : Event;
 
 /// <summary>
-/// The coordinator of <c>View</c> requests the operator commands. They are reported at once, again when its log is complete, and again when they are committed.
+/// The coordinator of <c>View</c> requests the operator commands. They are reported at once, again when its log is
+/// complete, and again when they are committed.
 /// </summary>
 public sealed record DecisionsWanted(ViewId View) : Event;
 
@@ -71,7 +73,9 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
         return false;
     }
 
-    /// <summary>Returns the applied entries, updated by the operator commands in the log that are not applied yet.</summary>
+    /// <summary>
+    /// Returns the applied entries, updated by the operator commands in the log that are not applied yet.
+    /// </summary>
     private ClusterEntry[] Read()
     {
         Invariant.That(machine.At.Position >= log.Snapshot.At.Position, machine.At.Position, log.Snapshot.At.Position);

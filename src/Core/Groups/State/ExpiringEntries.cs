@@ -76,7 +76,10 @@ internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay req
         }
     }
 
-    /// <summary>Returns a command that records the remaining time of the entries that are due. An action without data removes its entry, because the time is up.</summary>
+    /// <summary>
+    /// Returns a command that records the remaining time of the entries that are due. An action without data removes
+    /// its entry, because the time is up.
+    /// </summary>
     private StateCommand CommandAt(Instant now) => StateCommand.Of(
     [
         .. from each in _byTurn.Values.TakeWhile(each => each.Turn.Due <= now.Ticks).Take(StateLimits.Parts)

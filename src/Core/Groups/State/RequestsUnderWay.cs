@@ -32,7 +32,9 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <summary>The current incarnation of this node.</summary>
     public ulong Incarnation { get; set; }
 
-    /// <summary>Where commands go; null while the log has no leader. <c>Here</c> is null unless this node leads.</summary>
+    /// <summary>
+    /// Where commands go; null while the log has no leader. <c>Here</c> is null unless this node leads.
+    /// </summary>
     public (ViewId View, NodeId Node, LogLeader? Here)? Leader { get; private set; }
 
     public int Count => _commands.Count + _reads.Count;

@@ -17,7 +17,8 @@ public sealed record MirroredEntriesChanged(
 /// <summary>Notifies the other components of this node of changes to the entries that concern them.</summary>
 internal sealed class StateNotifier(StateMachine machine)
 {
-    // Audit records that are not reported yet. Most commands change no mirrored entry, so the records of a whole batch share one event.
+    // Audit records that are not reported yet. Most commands change no mirrored entry, so the records of a whole batch
+    // share one event.
     private readonly List<AuditRecord> _audited = [];
 
     /// <summary>Raises events for what the last command has changed.</summary>

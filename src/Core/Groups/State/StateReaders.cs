@@ -109,7 +109,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>Brings the watches up to date after a snapshot from another member has replaced the state.</summary>
     public void OnReplaced(SnapshotHead head, Effects effects)
     {
-        // A prefix watch tries to resume from the last applied revision. Zero gives a single key's watch the whole state.
+        // A prefix watch tries to resume from the last applied revision. Zero gives a single key's watch the whole
+        // state.
         foreach (var (call, watch) in _watches)
             _behind.Add(call, watch.Read with { After = watch.Read.IsPrefix ? _applied : 0 });
         _watches.Clear();
@@ -234,7 +235,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     private static bool CoversTrail(ReadState read) =>
         read.Key.StartsWith(TrailPrefix, StringComparison.Ordinal) || IsMeant(read, TrailPrefix);
 
-    /// <summary>Whether the read covers the key. A prefix covers internal entries only if it is internal itself.</summary>
+    /// <summary>
+    /// Whether the read covers the key. A prefix covers internal entries only if it is internal itself.
+    /// </summary>
     private static bool IsMeant(ReadState read, string key) => read.IsPrefix
         ? key.StartsWith(read.Key, StringComparison.Ordinal)
             && (ClusterEntry.IsMeant(read.Key) || !ClusterEntry.IsMeant(key))

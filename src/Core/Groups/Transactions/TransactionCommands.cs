@@ -82,7 +82,9 @@ internal sealed record Naming(ulong Number, ulong Revision);
 /// <summary>Tags the command that records the decision to commit.</summary>
 internal sealed record Decision(ulong Number);
 
-/// <summary>Tags the command that records a heuristic outcome: a store has ended a branch against the decision.</summary>
+/// <summary>
+/// Tags the command that records a heuristic outcome: a store has ended a branch against the decision.
+/// </summary>
 internal sealed record Contradiction(ulong Number);
 
 /// <summary>The timer for a transaction's timeout.</summary>

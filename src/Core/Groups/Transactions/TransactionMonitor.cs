@@ -120,7 +120,10 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         else Refuse(report, TransactionOutcome.Invalid, effects);
     }
 
-    /// <summary>Records the branches that the client has finished, and reads the transaction entries. The client is answered from them once the command is applied.</summary>
+    /// <summary>
+    /// Records the branches that the client has finished, and reads the transaction entries. The client is answered
+    /// from them once the command is applied.
+    /// </summary>
     private void OnRecover(RecoverBranches recover, Effects effects)
     {
         if (!Admit(recover, recover.Participant, effects)) return;

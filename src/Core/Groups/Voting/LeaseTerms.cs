@@ -31,11 +31,15 @@ public sealed class LeaseTerms(string election, TimeSpan length)
     /// <summary>How long a leader may act after it has asked for a renewal. The rest allows for a slow clock.</summary>
     public TimeSpan Validity => new(length.Ticks / 10 * 9);
 
-    /// <summary>Returns the request to hold the lead. Its value is the text, followed by the length of the lease.</summary>
+    /// <summary>
+    /// Returns the request to hold the lead. Its value is the text, followed by the length of the lease.
+    /// </summary>
     public HoldEntry Candidacy(string text) => new(
         LeadKey, text + Mark + StateValue.TextOf(length.Ticks / TimeSpan.TicksPerMillisecond), IsExclusive: true);
 
-    /// <summary>Returns the change that renews the lease, on condition that the lead still has this fencing token.</summary>
+    /// <summary>
+    /// Returns the change that renews the lease, on condition that the lead still has this fencing token.
+    /// </summary>
     public LeaseChange Renewal(ulong token) => new([new(LeadKey, token)], [new(RenewalKey, "")]);
 
     /// <summary>

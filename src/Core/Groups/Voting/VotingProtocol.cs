@@ -33,10 +33,15 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private IEnumerable<VoterSession> Admitted => Members.Where(member => !member.Data.IsApplicant);
 
-    /// <summary>The admitted members with a weight. Those without one are subscribers, which only learn the results.</summary>
+    /// <summary>
+    /// The admitted members with a weight. Those without one are subscribers, which only learn the results.
+    /// </summary>
     private IEnumerable<VoterSession> Voters => Admitted.Where(member => member.Data.Weight > 0);
 
-    /// <summary>The voters of the proposal under way: those that joined before it, without the one that it would expel. A lost voter keeps its weight until the result.</summary>
+    /// <summary>
+    /// The voters of the proposal under way: those that joined before it, without the one that it would expel. A lost
+    /// voter keeps its weight until the result.
+    /// </summary>
     private IEnumerable<VoterSession> Electorate =>
         Voters.Where(voter => Head.Phase > 0 && voter.Id < Head.Number && voter.Id != Head.Proposal?.Expel);
 

@@ -49,7 +49,8 @@ public sealed partial record VotingQuorum(
         if (Own is not null) return Own.Sets.Any(nodes.Contains);
         Invariant.That(Votes.Count == 0 || (Rule == GroupQuorumRule.Majority && Votes.Count == Voters.Count));
 
-        // The margin is the votes of the given nodes minus those of the others. In dynamic voting the first node breaks a tie.
+        // The margin is the votes of the given nodes minus those of the others. In dynamic voting the first node breaks
+        // a tie.
         var lead = 0L;
         var index = 0;
         var hasFirst = default(bool?);

@@ -103,7 +103,9 @@ internal sealed class LockClients(
         return null;
     }
 
-    /// <summary>Opens a lockspace, by requesting a Null lock on its key whose value holds the lockspace's rules.</summary>
+    /// <summary>
+    /// Opens a lockspace, by requesting a Null lock on its key whose value holds the lockspace's rules.
+    /// </summary>
     private LockTold? Open(OpenLockspace open, Instant now, Effects effects)
     {
         var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, context.Configuration) : null;

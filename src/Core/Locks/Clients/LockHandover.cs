@@ -8,7 +8,9 @@ namespace Ocf.Locks;
 /// The state that this node sends to each master of a new view, on request, so that the master can rebuild its table:
 /// the locks of local clients, and the values that this node knows as the previous master of a name.
 /// </summary>
-/// <param name="values">The lock values that this node knows from an earlier view, in which it was their master.</param>
+/// <param name="values">
+/// The lock values that this node knows from an earlier view, in which it was their master.
+/// </param>
 internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values)
 {
     // By the master's node index; null until that master has asked.

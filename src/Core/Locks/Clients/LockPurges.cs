@@ -47,7 +47,10 @@ internal sealed class LockPurges(
         _open.Clear();
     }
 
-    /// <summary>Releases the orphans of this node that a member's request selects. A text selects only the locks that were taken with that text.</summary>
+    /// <summary>
+    /// Releases the orphans of this node that a member's request selects. A text selects only the locks that were taken
+    /// with that text.
+    /// </summary>
     public void OnWanted(NodeId from, PurgeWanted wanted, Effects effects)
     {
         OwnLock[] orphans =

@@ -3,7 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>A client's pending request to acquire or convert a lock.</summary>
-/// <param name="Timeout">How long the request may wait. Zero makes it a try-lock, and a negative value waits forever.</param>
+/// <param name="Timeout">
+/// How long the request may wait. Zero makes it a try-lock, and a negative value waits forever.
+/// </param>
 /// <param name="Value">The new lock value that the request writes; null to leave it unchanged.</param>
 internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant Since)
 {

@@ -60,7 +60,10 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>The value that the lock was granted with, or has written since.</summary>
     public LockValue Value { get; private set; } = LockValue.None;
 
-    /// <summary>The newest value, while the master uses this lock to keep a copy of it (<see cref="Witnesses"/>); otherwise null.</summary>
+    /// <summary>
+    /// The newest value, while the master uses this lock to keep a copy of it (<see cref="Witnesses"/>); otherwise
+    /// null.
+    /// </summary>
     public LockValue? Witnessed { get; set; }
 
     /// <summary>The newest value; null if a writer may have changed the value unseen.</summary>
@@ -105,7 +108,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         Blocked = null;
         Invariant.That(update.Mode == Pending.Mode || update.Mode == Pending.Flags.AlternativeTo(Pending.Mode));
         Witnessed = update.IsWitness ? update.Value : null;
-        // A value that is older than the lockspace is stale, because the lockspace may have had other masters in between.
+        // A value that is older than the lockspace is stale, because the lockspace may have had other masters in
+        // between.
         if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
     }
 
@@ -132,7 +136,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         else Demote(LockModes.Common(LockModes.Common(mode, request.Mode), request.Flags.AlternativeTo(request.Mode)));
     }
 
-    /// <summary>Sets a field that the tally depends on: the lock is subtracted before the change, and added after it.</summary>
+    /// <summary>
+    /// Sets a field that the tally depends on: the lock is subtracted before the change, and added after it.
+    /// </summary>
     private void Recount<T>(ref T counted, T value)
     {
         Tally?.Count(this, sign: -1);

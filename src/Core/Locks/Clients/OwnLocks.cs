@@ -24,7 +24,10 @@ internal sealed class OwnLocks
     /// <summary>All locks, in the order in which they were requested.</summary>
     public IEnumerable<OwnLock> All => _locks.Values;
 
-    /// <summary>The highest number of a lock that was passed to <see cref="Spoil"/>. It is reported to new masters as <see cref="LocksBrought.LastSpoilt"/>.</summary>
+    /// <summary>
+    /// The highest number of a lock that was passed to <see cref="Spoil"/>. It is reported to new masters as
+    /// <see cref="LocksBrought.LastSpoilt"/>.
+    /// </summary>
     public ulong LastSpoilt { get; private set; }
 
     public OwnLock? Find(ulong number) => _locks.GetValueOrDefault(number);

@@ -196,7 +196,8 @@ internal sealed class PendingLockRequests(
         if (own.Master != master || delegated.Contains(own.Key)) return false;
         return (update.Outcome, own.Pending) switch
         {
-            // Wanted: the lock blocks another request. Appointed, Dismissed: it starts or stops keeping a copy of the value.
+            // Wanted: the lock blocks another request. Appointed, Dismissed: it starts or stops keeping a copy of the
+            // value.
             (LockOutcome.Wanted, _) => own.Mode is not null,
             (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,

@@ -52,7 +52,9 @@ internal sealed class Delegations(View view)
         _names.TryGetValue(returned.Name, out var delegation)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
 
-    /// <summary>Ends the delegation of a name, which counts as shared from now on if another node has asked for it.</summary>
+    /// <summary>
+    /// Ends the delegation of a name, which counts as shared from now on if another node has asked for it.
+    /// </summary>
     /// <returns>The requests from other nodes that were queued meanwhile, in order.</returns>
     public IReadOnlyList<(NodeId From, LockOrder Order)> End(string name, Effects effects)
     {

@@ -25,7 +25,9 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     /// <summary>The flags of the claim's last request.</summary>
     public LockFlags Flags { get; set; }
 
-    /// <summary>A number from the client, which is passed to the holders that block its request (<see cref="TakeLock.Signal"/>).</summary>
+    /// <summary>
+    /// A number from the client, which is passed to the holders that block its request (<see cref="TakeLock.Signal"/>).
+    /// </summary>
     public ulong Signal { get; set; }
 
     /// <summary>The sequence number of the claim's last request, which grows with each request for the name.</summary>

@@ -50,7 +50,9 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     private Witnesses Witnesses => field ??= new Witnesses(view.Id, _notices);
 
-    /// <summary>Whether the token belongs to this view, and leaves room for later ones: the top bit of its counter is zero.</summary>
+    /// <summary>
+    /// Whether the token belongs to this view, and leaves room for later ones: the top bit of its counter is zero.
+    /// </summary>
     public bool IsToken(ulong token) => token >> (NumberBits - 1) == 2 * view.Id.Epoch;
 
     public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsInForce(to, returned);
@@ -278,7 +280,9 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         claim.Id.Node != post.Self && name.Queue.HasOnlyOne && _delegations.MayDelegate(name.Name)
         && LockKey.MastersOf(name.Name).IsEmpty;
 
-    /// <summary>Whether a writer that no member has reported was released with all its changes known to its master.</summary>
+    /// <summary>
+    /// Whether a writer that no member has reported was released with all its changes known to its master.
+    /// </summary>
     private bool HasEndedWell(ProgramCall writer) =>
         view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life
         && writer.Number > _lastSpoilt[writer.Node.Index];

@@ -48,7 +48,9 @@ internal sealed class LockNotices(LockPost post)
         NotifyOfEachRequest(queue, effects);
     }
 
-    /// <summary>Notifies the ordinary holders, each only of modes that it has not been notified of since its grant.</summary>
+    /// <summary>
+    /// Notifies the ordinary holders, each only of modes that it has not been notified of since its grant.
+    /// </summary>
     private void NotifyOncePerMode(LockQueue queue, Effects effects)
     {
         foreach (var claim in queue.Blocked())
@@ -62,7 +64,9 @@ internal sealed class LockNotices(LockPost post)
         }
     }
 
-    /// <summary>Notifies the holders with the flag <c>NotifyOfEach</c> of every new request that they block, oldest first.</summary>
+    /// <summary>
+    /// Notifies the holders with the flag <c>NotifyOfEach</c> of every new request that they block, oldest first.
+    /// </summary>
     private void NotifyOfEachRequest(LockQueue queue, Effects effects)
     {
         LockClaim[]? newestFirst = null;

@@ -132,7 +132,10 @@ internal sealed class LockQueue
         Invariant.That(!_granted.Contains(claim) && !_waiting.Contains(claim));
     }
 
-    /// <summary>Whether a claim from another node is new, is a witness only in a mode that allows that, and conflicts with no holder.</summary>
+    /// <summary>
+    /// Whether a claim from another node is new, is a witness only in a mode that allows that, and conflicts with no
+    /// holder.
+    /// </summary>
     public bool CanRestore(LockClaim claim) => Find(claim.Id) is null && (claim.IsBystander || !claim.IsWitness)
         && (claim.Mode is not { } mode || IsAllowed(claim, mode));
 
@@ -147,7 +150,10 @@ internal sealed class LockQueue
         queue.Add(claim);
     }
 
-    /// <summary>Returns the waiting claims, the strongest mode first. New claims for the whole name in the same mode count as one.</summary>
+    /// <summary>
+    /// Returns the waiting claims, the strongest mode first. New claims for the whole name in the same mode count as
+    /// one.
+    /// </summary>
     public IEnumerable<LockClaim> Blocked() =>
         _converting.Concat(_waiting.DistinctBy(each => (each.Wanted, each.Range is null ? default : each.Id)))
             .OrderByDescending(each => each.Wanted);

@@ -47,7 +47,9 @@ internal sealed class MasteredLock(string name)
         return new BroughtValue(name, Value, writer?.Id ?? default);
     }
 
-    /// <summary>Merges what a previous master, or a lock that has ended since, knows about the value and its writer.</summary>
+    /// <summary>
+    /// Merges what a previous master, or a lock that has ended since, knows about the value and its writer.
+    /// </summary>
     public void Learn(BroughtValue previous)
     {
         Invariant.That(previous.Name == name);
@@ -107,7 +109,10 @@ internal sealed class MasteredLock(string name)
         return !isKnown && Value is { IsStale: false, Version: > 0 } && !LockKey.IsSpace(name);
     }
 
-    /// <summary>Whether no write can have been missed: the previous master knew no writer, or its writer still exists or was released cleanly. Without a previous master's report, that holds only for a name that nobody has held.</summary>
+    /// <summary>
+    /// Whether no write can have been missed: the previous master knew no writer, or its writer still exists or was
+    /// released cleanly. Without a previous master's report, that holds only for a name that nobody has held.
+    /// </summary>
     private bool IsLastWriteKnown(Func<ProgramCall, bool> wasReleasedCleanly)
     {
         if (_previous is not { Writer: var writer }) return !_isRestored;

@@ -9,7 +9,8 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class WaitGraph
 {
-    // What the clients' nodes have reported about each lock. Its Owner is its transaction, and its Turn the number of its pending request, or zero.
+    // What the clients' nodes have reported about each lock. Its Owner is its transaction, and its Turn the number of
+    // its pending request, or zero.
     private readonly SortedDictionary<ProgramCall, OwnedLock> _locks = [];
 
     // What the masters have reported: for each waiting lock, the locks that it waits for.
@@ -46,7 +47,8 @@ internal sealed class WaitGraph
             var cycle = CycleIn(next);
             var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
                 .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
-            // A cycle without a transaction is not reported. It is only broken in the graph, so that the search goes on.
+            // A cycle without a transaction is not reported. It is only broken in the graph, so that the search goes
+            // on.
             var broken = owned == default ? cycle[^1] : owned;
             if (owned != default) cycles.Add(new WaitCycle(owned, [.. cycle.Select(id => (id, TurnOf(id)))]));
             var isBroken = next.Remove(broken);

@@ -41,7 +41,9 @@ public sealed partial record NameReturned(
 /// <summary>A lock that a client has, or waits for.</summary>
 /// <param name="Number">Identifies the lock within that incarnation of its node.</param>
 /// <param name="Notified">A bit for each mode that its client need not be notified of again.</param>
-/// <param name="Asked">The sequence number of the lock's last request, which grows with each request for the name.</param>
+/// <param name="Asked">
+/// The sequence number of the lock's last request, which grows with each request for the name.
+/// </param>
 /// <param name="HeardUpTo">
 /// The highest <c>Asked</c> number up to which its client has been notified of waiting requests.
 /// </param>

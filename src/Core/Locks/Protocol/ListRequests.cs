@@ -46,7 +46,8 @@ public enum LockSelection
 /// <param name="IsMore">There may be names after the last one.</param>
 /// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
 /// <param name="IsTooEarly">
-/// The cluster's protocol level has no locks yet: none is granted before all nodes have been members at once, with a release that supports locks. The list then has only the requests of this node's clients.
+/// The cluster's protocol level has no locks yet: none is granted before all nodes have been members at once, with a
+/// release that supports locks. The list then has only the requests of this node's clients.
 /// </param>
 [Wire(13, 20), Since(2)]
 public sealed partial record LocksListed(

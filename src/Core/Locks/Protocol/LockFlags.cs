@@ -1,6 +1,9 @@
 namespace Ocf.Locks;
 
-/// <summary>How a request deviates from the usual rules (paper 4.5). Each comment begins with the flag's name in libdlm, if it has one.</summary>
+/// <summary>
+/// How a request deviates from the usual rules (paper 4.5). Each comment begins with the flag's name in libdlm, if it
+/// has one.
+/// </summary>
 [Flags]
 public enum LockFlags : uint
 {

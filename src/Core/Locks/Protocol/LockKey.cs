@@ -9,11 +9,14 @@ namespace Ocf.Locks;
 /// </summary>
 internal static class LockKey
 {
-    // A key in a lockspace is: the lockspace, the terminator, one character for each master, and then each name after a separator. In the default lockspace a key is just the names, with separators between them.
+    // A key in a lockspace is: the lockspace, the terminator, one character for each master, and then each name after a
+    // separator. In the default lockspace a key is just the names, with separators between them.
     private const char AfterSpace = '\u0001';
     private const char BeforeChild = '\u0002';
 
-    /// <summary>Whether the text is a valid name: not empty, not too long, and without the characters 0, 1 and 2.</summary>
+    /// <summary>
+    /// Whether the text is a valid name: not empty, not too long, and without the characters 0, 1 and 2.
+    /// </summary>
     public static bool IsName(string name, int most) =>
         name != "" && Encoding.UTF8.GetByteCount(name) <= most && !name.AsSpan().ContainsAnyInRange('\0', BeforeChild);
 
@@ -26,7 +29,9 @@ internal static class LockKey
     /// <param name="stem">The parent's <see cref="OwnLock.Stem"/>; null for no parent.</param>
     public static string Below(string? stem, string name) => stem is null ? name : $"{stem}{BeforeChild}{name}";
 
-    /// <summary>Whether the key is that of a descendant. For an empty prefix: whether it is in the default lockspace.</summary>
+    /// <summary>
+    /// Whether the key is that of a descendant. For an empty prefix: whether it is in the default lockspace.
+    /// </summary>
     public static bool IsBelow(string key, string stem) => stem == ""
         ? !key.Contains(AfterSpace)
         : key.Length > stem.Length && key[stem.Length] == BeforeChild && key.StartsWith(stem, StringComparison.Ordinal);

@@ -72,13 +72,15 @@ public sealed partial record ConvertLock(
 /// </summary>
 /// <param name="Lock">The number of the call that took the lock.</param>
 /// <param name="IsDeadlock">
-/// If true, the waiting request is answered with a deadlock instead of a cancellation. A client sets this when it has found a deadlock that includes waits outside the cluster.
+/// If true, the waiting request is answered with a deadlock instead of a cancellation. A client sets this when it has
+/// found a deadlock that includes waits outside the cluster.
 /// </param>
 [Wire(13, 22), Since(2)]
 public sealed partial record CancelLock(ulong Lock, bool IsDeadlock = false) : LockRequest;
 
 /// <summary>
-/// Releases a lock or closes a lockspace; <c>Scope</c> says what happens to the locks below it. The answer is sent once the masters have received all releases of this node, even if the call that took the lock has already ended.
+/// Releases a lock or closes a lockspace; <c>Scope</c> says what happens to the locks below it. The answer is sent once
+/// the masters have received all releases of this node, even if the call that took the lock has already ended.
 /// </summary>
 /// <param name="Lock">The number of the call that took or opened it.</param>
 [Wire(13, 23), Since(2)]
@@ -161,7 +163,8 @@ public enum LockOutcome
     Demoted,
 
     /// <summary>
-    /// Only between nodes: the lock becomes a witness of the value, which means that its copy of the value is the newest until it is dismissed.
+    /// Only between nodes: the lock becomes a witness of the value, which means that its copy of the value is the
+    /// newest until it is dismissed.
     /// </summary>
     Appointed,
 

@@ -49,7 +49,10 @@ public static class LockLimits
     /// <summary>The name of a lockspace.</summary>
     public const int Space = 64;
 
-    /// <summary>The length of a lock's key, which holds the names of the lock, its parents and its lockspace, plus one byte for each name and for each master.</summary>
+    /// <summary>
+    /// The length of a lock's key, which holds the names of the lock, its parents and its lockspace, plus one byte for
+    /// each name and for each master.
+    /// </summary>
     public const int Key = 255;
 
     /// <summary>The most masters that a lockspace names.</summary>

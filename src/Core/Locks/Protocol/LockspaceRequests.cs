@@ -11,7 +11,9 @@ namespace Ocf.Locks;
 /// The lockspace is created with these rules, or must have them. Absent: it must exist, and may have any rules.
 /// </param>
 /// <param name="IsNew">Whether the lockspace must not exist yet.</param>
-/// <param name="IsAdministrator">Whether the client acts as an administrator, and so may open a restricted lockspace.</param>
+/// <param name="IsAdministrator">
+/// Whether the client acts as an administrator, and so may open a restricted lockspace.
+/// </param>
 /// <param name="Text">The client's description of itself, which others can read.</param>
 [Wire(13, 24), Since(2)]
 public sealed partial record OpenLockspace(
@@ -30,7 +32,9 @@ public sealed partial record OpenLockspace(
 /// <param name="IsFair">If true, a conversion to a stronger mode never overtakes a waiting conversion.</param>
 /// <param name="IsRestricted">Only users that may administer the cluster can open it.</param>
 /// <param name="Masters">
-/// The nodes that may be master of the lock names in this lockspace, as long as one of them is a member. A node that is listed twice gets twice as many names. If the list is empty, a name that only one node uses is mastered by that node, and other names by any member.
+/// The nodes that may be master of the lock names in this lockspace, as long as one of them is a member. A node that is
+/// listed twice gets twice as many names. If the list is empty, a name that only one node uses is mastered by that
+/// node, and other names by any member.
 /// </param>
 [Wire]
 public sealed partial record LockspaceRules(

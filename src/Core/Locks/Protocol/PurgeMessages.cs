@@ -4,12 +4,16 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Releases orphaned locks and their children on the members (paper 4.5). If a released lock was held in a mode that can write, its value is marked stale. Locks of clients that are still running are not affected.
+/// Releases orphaned locks and their children on the members (paper 4.5). If a released lock was held in a mode that
+/// can write, its value is marked stale. Locks of clients that are still running are not affected.
 /// </summary>
 /// <param name="Parent">The call that opened the orphans' lockspace, or took a lock above them; zero for none.</param>
 /// <param name="Name">A filter: if not empty, only the locks of this name and those below it are released.</param>
 /// <param name="Node">A filter: if not empty, only the locks on this node are released.</param>
-/// <param name="Text">A filter: if not empty, only the locks that were taken with this client description (<c>TakeLock.Text</c>) are released.</param>
+/// <param name="Text">
+/// A filter: if not empty, only the locks that were taken with this client description (<c>TakeLock.Text</c>) are
+/// released.
+/// </param>
 [Wire(13, 25), Since(2)]
 public sealed partial record PurgeLocks(
     ulong Parent,

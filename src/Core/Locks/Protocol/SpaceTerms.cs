@@ -5,7 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The <see cref="LockspaceRules"/> encoded as a short text. Every user of a lockspace holds a lock whose value is this text, so the rules survive the loss of a master like any lock value. The first three characters are the value length, the fair flag and the restricted flag; each further character is a master's node index.
+/// The <see cref="LockspaceRules"/> encoded as a short text. Every user of a lockspace holds a lock whose value is this
+/// text, so the rules survive the loss of a master like any lock value. The first three characters are the value
+/// length, the fair flag and the restricted flag; each further character is a master's node index.
 /// </summary>
 internal readonly record struct SpaceTerms(Payload Content)
 {

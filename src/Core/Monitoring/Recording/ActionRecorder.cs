@@ -21,7 +21,10 @@ internal sealed class ActionRecorder(ChangeHistory history)
 
     public IEnumerable<ActionSummary> All => _placed.Values.OrderBy(each => each.At).Concat(_recent);
 
-    /// <summary>Records the new events of the topic. Each line of an event is one action: the time in seconds since 1970, the resource, the action, the node and the reason.</summary>
+    /// <summary>
+    /// Records the new events of the topic. Each line of an event is one action: the time in seconds since 1970, the
+    /// resource, the action, the node and the reason.
+    /// </summary>
     public void OnWritten(IReadOnlyList<StateEntry> written)
     {
         foreach (var entry in Topic.NewIn(written))

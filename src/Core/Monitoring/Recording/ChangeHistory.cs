@@ -56,7 +56,9 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
         Added?.Invoke();
     }
 
-    /// <summary>Returns the next batch of changes whose sequence numbers are greater than <paramref name="after"/>.</summary>
+    /// <summary>
+    /// Returns the next batch of changes whose sequence numbers are greater than <paramref name="after"/>.
+    /// </summary>
     public ChangeBatch Read(long after, bool withAttributes)
     {
         Invariant.That(after >= 0 && after <= Last);

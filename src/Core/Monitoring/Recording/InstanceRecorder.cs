@@ -4,7 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Monitoring;
 
-/// <summary>Records the states of the resources on this node, and the results of their agents. It wraps the real agent runner, so that it sees every call.</summary>
+/// <summary>
+/// Records the states of the resources on this node, and the results of their agents. It wraps the real agent runner,
+/// so that it sees every call.
+/// </summary>
 internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agents, IClock clock) : IAgentRunner
 {
     // By call id: the agent calls in progress, each with its start time and its expected exit code.
@@ -73,10 +76,15 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     private ResourceState StateOf(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);
 
-    /// <summary>Returns whether a result is worth recording, and remembers the result of a recurring monitor. A recurring monitor is recorded only if its result has changed, and a probe or notification only if its result is unexpected.</summary>
+    /// <summary>
+    /// Returns whether a result is worth recording, and remembers the result of a recurring monitor. A recurring
+    /// monitor is recorded only if its result has changed, and a probe or notification only if its result is
+    /// unexpected.
+    /// </summary>
     private bool HasChanged(AgentCall call, AgentReply reply, int expected)
     {
-        // A call with a previous definition is a reload. "Unimplemented" means that the node refused it without running the agent.
+        // A call with a previous definition is a reload. "Unimplemented" means that the node refused it without running
+        // the agent.
         if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
         if (call.Action is not (AgentAction.Monitor or AgentAction.Notify)) return true;
         if (call.Interval == TimeSpan.Zero) return !AgentVerdict.Exited(reply, expected);

@@ -8,7 +8,8 @@ internal sealed class LinkRecorder(ChangeHistory history)
 {
     private const string Up = "up", Lossy = "lossy", Suspect = "suspect", Down = "down";
 
-    // The last recorded state of each link. The key is the peer's index, followed by the network's name if the state is that of one network.
+    // The last recorded state of each link. The key is the peer's index, followed by the network's name if the state is
+    // that of one network.
     private readonly SortedDictionary<string, string> _states = new(StringComparer.Ordinal);
 
     public void OnJudged(NodeId node, PeerEvidence peer)
@@ -35,7 +36,8 @@ internal sealed class LinkRecorder(ChangeHistory history)
         foreach (var each in peer.Networks)
         {
             var now = each.Condition == NetworkCondition.Down ? Down : each.Complaint is null ? Up : Lossy;
-            // The previous incarnation may have reported the network as down. An empty initial state differs from every real state, so the first state is then always recorded.
+            // The previous incarnation may have reported the network as down. An empty initial state differs from every
+            // real state, so the first state is then always recorded.
             var initial = history.PreviousIncarnation != 0 && peer.Condition == PeerCondition.Alive ? "" : Up;
             if (TryChange($"{node.Index} {each.Network}", now, initial))
                 history.Add(new(

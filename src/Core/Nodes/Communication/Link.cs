@@ -238,14 +238,19 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         /// <summary>The sequence number of the oldest unacknowledged message.</summary>
         public ulong First = 1;
 
-        /// <summary>The oldest unacknowledged sequence number when the resend timer last fired. If it is the same at the next timer, the stream has made no progress.</summary>
+        /// <summary>
+        /// The oldest unacknowledged sequence number when the resend timer last fired. If it is the same at the next
+        /// timer, the stream has made no progress.
+        /// </summary>
         public ulong ResendFrom;
 
         /// <summary>The number of retransmissions since the last progress.</summary>
         public int Attempt;
         public bool IsArmed;
 
-        /// <summary>Whether an equal message is already queued beyond the window, and so has not been sent yet.</summary>
+        /// <summary>
+        /// Whether an equal message is already queued beyond the window, and so has not been sent yet.
+        /// </summary>
         public bool HasYetToSend(Message message) =>
             Waiting.Count > Window && Waiting.IndexOf(message, Window) >= 0;
 

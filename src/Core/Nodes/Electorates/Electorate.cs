@@ -37,7 +37,8 @@ public sealed partial record Electorate(
     internal const int MaxNameBytes = 64;
 
     /// <summary>
-    /// Whether the electorate has no rule but the majority. Such an electorate is a placeholder: when a view is judged, it is replaced by the votes of that view's configuration.
+    /// Whether the electorate has no rule but the majority. Such an electorate is a placeholder: when a view is judged,
+    /// it is replaced by the votes of that view's configuration.
     /// </summary>
     internal bool IsPlain => Zones.Count == 0 && !Shrinks && !BreaksTies;
 
@@ -155,7 +156,10 @@ public sealed partial record Electorate(
     private static ComponentKind? PlugInOf(ClusterConfiguration cluster) =>
         cluster.Components.OfType<ComponentKind>().FirstOrDefault(kind => kind.TieBreaker is not null);
 
-    /// <summary>Asks the plug-in about both halves of a tie. The result is positive if it prefers these nodes, negative if it prefers the others or this node lacks the plug-in, and zero if it has no preference.</summary>
+    /// <summary>
+    /// Asks the plug-in about both halves of a tie. The result is positive if it prefers these nodes, negative if it
+    /// prefers the others or this node lacks the plug-in, and zero if it has no preference.
+    /// </summary>
     private int AskPlugIn(NodeSet nodes, ClusterConfiguration cluster) =>
         PlugInOf(cluster) is { TieBreaker: { } rule } kind && kind.Name == PlugIn
             ? rule.Decide(nodes & Voters, Voters - nodes) - rule.Decide(Voters - nodes, nodes & Voters)

@@ -4,7 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>What a member reports about electorates when a view forms.</summary>
-/// <param name="Known">The newest view in which the member's log has caught up, as one number; zero on a new disk.</param>
+/// <param name="Known">
+/// The newest view in which the member's log has caught up, as one number; zero on a new disk.
+/// </param>
 /// <param name="Wanted">The electorate that the member's cluster file asks for.</param>
 [Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateReport(ElectorateHistory History, ulong Known, Electorate Wanted);

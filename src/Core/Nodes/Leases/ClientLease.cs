@@ -242,14 +242,19 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         ReportExpired(_decided.View, effects);
     }
 
-    /// <summary>Records that a node may rely on a lease for the given length from now, plus a quarter as a margin. A promise is never shortened.</summary>
+    /// <summary>
+    /// Records that a node may rely on a lease for the given length from now, plus a quarter as a margin. A promise is
+    /// never shortened.
+    /// </summary>
     private void Promise(Instant now, NodeId to, TimeSpan length)
     {
         var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
         if (!(_peers[to.Index].PromisedUntil > until)) _peers[to.Index].PromisedUntil = until;
     }
 
-    /// <summary>Records one member's grant, and renews the lease once a write quorum has granted it until that time.</summary>
+    /// <summary>
+    /// Records one member's grant, and renews the lease once a write quorum has granted it until that time.
+    /// </summary>
     private void OnGranted(Instant now, NodeId by, Instant until, Effects effects)
     {
         Invariant.That(_decided is not null);

@@ -14,7 +14,10 @@ internal struct BeatHistory
     /// <summary>The bit pattern in which every two-bit counter is one.</summary>
     private const ulong AllCame = 0x5555555555555555;
 
-    /// <summary>The low bit of each counter in the window. The lowest counter is left out, because its interval is still in progress.</summary>
+    /// <summary>
+    /// The low bit of each counter in the window. The lowest counter is left out, because its interval is still in
+    /// progress.
+    /// </summary>
     private const ulong Kept = (AllCame << 2) & ((1UL << (2 * (KeptBeats + 1))) - 1);
 
     // Two bits for each heartbeat interval of this node, the newest lowest, count the peer's heartbeats that arrived in

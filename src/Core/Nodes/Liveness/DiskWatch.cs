@@ -53,7 +53,8 @@ internal sealed class DiskWatch(TimingOptions timing)
         if (_slow >= SlowToDoubt) IsSlow = true;
         if (_quick >= QuickToTrust) IsSlow = false;
 
-        // Each test write delays the next promise, so test a disk that is known to be slow less often. A first slow write is checked again at once.
+        // Each test write delays the next promise, so test a disk that is known to be slow less often. A first slow
+        // write is checked again at once.
         var periods = 1;
         if (IsSlow) periods = 2;
         else if (_slow > 0) periods = 0;

@@ -38,7 +38,8 @@ public sealed class HeartbeatLiveness(
     private NodeSet _others = members - self;
     private ulong _incarnation;
 
-    // What membership wants the heartbeats to announce, and the value from which the current heartbeat was built. Setting the latter to null forces a new heartbeat to be built.
+    // What membership wants the heartbeats to announce, and the value from which the current heartbeat was built.
+    // Setting the latter to null forces a new heartbeat to be built.
     private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
     private BeaconSet? _sentBeacon;
     private PeersIgnored? _ignored;

@@ -33,7 +33,9 @@ internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Genera
 
     public static Lineage Of(Heartbeat beat) => new(beat.History?.Cluster ?? 0, beat.Generation, beat.Level);
 
-    /// <summary>Returns how the other history is related to this one. The generation numbers decide only if ancestry cannot.</summary>
+    /// <summary>
+    /// Returns how the other history is related to this one. The generation numbers decide only if ancestry cannot.
+    /// </summary>
     public Kinship To(Lineage other)
     {
         if (Cluster != 0 && other.Cluster != 0 && Cluster != other.Cluster) return Kinship.Foreign;

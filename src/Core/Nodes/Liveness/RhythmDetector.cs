@@ -14,7 +14,8 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class RhythmDetector(TimingOptions timing) : ILinkDetector
 {
-    // The longest gap is tracked over the current and the previous period. During the first, shorter period the limit is at least a token.
+    // The longest gap is tracked over the current and the previous period. During the first, shorter period the limit
+    // is at least a token.
     private const int TokensToLearn = 20;
     private const int TokensInPeriod = 300;
 

@@ -133,7 +133,9 @@ internal readonly struct BadLinks(Connectivity connectivity, NodeSet heard, Majo
         return true;
     }
 
-    /// <summary>Returns the nodes that a node hears. Once a delivery has stalled, those behind narrow links do not count.</summary>
+    /// <summary>
+    /// Returns the nodes that a node hears. Once a delivery has stalled, those behind narrow links do not count.
+    /// </summary>
     private NodeSet HeardInFullBy(NodeId node)
     {
         var heartbeat = connectivity.Said[node.Index];

@@ -140,14 +140,17 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                     _of[node.Index] -= other;
     }
 
-    /// <summary>Leaves out the nodes with slow disks when a member is lost, so that recovery does not wait for their promises.</summary>
+    /// <summary>
+    /// Leaves out the nodes with slow disks when a member is lost, so that recovery does not wait for their promises.
+    /// </summary>
     private void LeaveOutSlowDisks()
     {
         _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= _spared;
         if (_spared.IsEmpty) return;
 
-        // Take them back if the rest lack a majority, because a node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+        // Take them back if the rest lack a majority, because a node that is heard may not be ready to join
+        // (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
         var group = OwnGroup(out var isLeftOver);
         if (WinsOutright(group - _newDisks) || isLeftOver) return;
         _nodes |= _spared;
@@ -209,7 +212,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return leader;
     }
 
-    /// <summary>Records when the view was first seen, and returns whether that was less than the consensus timeout ago.</summary>
+    /// <summary>
+    /// Records when the view was first seen, and returns whether that was less than the consensus timeout ago.
+    /// </summary>
     private bool IsNew(Instant now, View? view, Effects effects)
     {
         if (view is null) return false;
@@ -288,7 +293,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return group;
     }
 
-    /// <summary>Adds nodes to the group, the best connected first, as long as all of the group stay in contact.</summary>
+    /// <summary>
+    /// Adds nodes to the group, the best connected first, as long as all of the group stay in contact.
+    /// </summary>
     private void Choose(NodeSet among, ref NodeSet group)
     {
         var candidates = among;

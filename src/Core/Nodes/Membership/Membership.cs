@@ -87,7 +87,8 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     {
         get
         {
-            if (View is not { } view || view.Level >= _state.Speaks.Newest || view.Nodes == _state.Configured) return [];
+            if (View is not { } view || view.Level >= _state.Speaks.Newest || view.Nodes == _state.Configured)
+                return [];
             var missingFeatures = view.Level < FeatureLevel.ReplicatedState
                 ? "; locks, groups and the replicated state need level 2"
                 : "";
@@ -206,7 +207,9 @@ public sealed class Membership : IMembership, IDescribed, IInspected
     {
         switch (input.Event)
         {
-            // In two cases a new node gets its vote as soon as its view has quorum, without waiting for its log. If all members are new, they are founders and have nothing to catch up with. And below level 4 a new node stores no evidence of its cluster, so without a vote it could help to found another one.
+            // In two cases a new node gets its vote as soon as its view has quorum, without waiting for its log. If all
+            // members are new, they are founders and have nothing to catch up with. And below level 4 a new node stores
+            // no evidence of its cluster, so without a vote it could help to found another one.
             case PastIsKnown known when known.View == View?.Id && _promise.IsNew
                 && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
                 _state.Electorates.OnPastKnown(effects);

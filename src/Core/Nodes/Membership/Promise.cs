@@ -16,7 +16,8 @@ internal sealed class Promise(NodeSet configured)
     // The number that distinguishes this node's store from those on its earlier disks.
     private ulong _store;
 
-    // Two kinds of evidence that the cluster exists: what was found at the start, and a view with a node that has a vote.
+    // Two kinds of evidence that the cluster exists: what was found at the start, and a view with a node that has a
+    // vote.
     private bool _hasEvidence;
     private bool _hasMetCluster;
 

@@ -29,7 +29,10 @@ public sealed partial record PromiseMemory(
     internal static PromiseMemory After(ulong incarnation) =>
         new([new PromiseMark(incarnation, ulong.MaxValue)], Peers: []);
 
-    /// <summary>Whether this store lacks a promise that a peer remembers, which proves a rollback. A promise from before the oldest recorded incarnation cannot be checked.</summary>
+    /// <summary>
+    /// Whether this store lacks a promise that a peer remembers, which proves a rollback. A promise from before the
+    /// oldest recorded incarnation cannot be checked.
+    /// </summary>
     internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
         && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
 

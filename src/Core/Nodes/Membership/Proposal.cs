@@ -15,7 +15,10 @@ internal sealed class Proposal(Propose propose)
     /// <summary>The members that have not answered yet.</summary>
     public NodeSet Missing { get; private set; } = propose.Members;
 
-    /// <summary>When the proposal left this node; the maximum instant until then. The timeouts for the answers count from this time.</summary>
+    /// <summary>
+    /// When the proposal left this node; the maximum instant until then. The timeouts for the answers count from this
+    /// time.
+    /// </summary>
     public Instant AskedAt { get; set; } = new(long.MaxValue);
 
     public void Add(NodeId from, Accept accept)

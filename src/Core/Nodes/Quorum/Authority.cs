@@ -75,7 +75,9 @@ internal sealed class Authority(ClusterConfiguration votes)
                 break;
             case NodesKnownOff report:
                 _standings.OnReport(report);
-                // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority. The peer may know that this node has left, and would later continue without what this node committed alone.
+                // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority.
+                // The peer may know that this node has left, and would later continue without what this node committed
+                // alone.
                 var learnsNothing = IsLeaving && PairRules.SurvivorCommitsAlone(votes);
                 _gone = learnsNothing ? _gone & _standings.Current.Gone : _standings.Current.Gone;
                 break;

@@ -81,7 +81,9 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         _reach.ApplyConfiguration(next);
     }
 
-    /// <summary>Starts the timeouts when this node receives its own <c>Attach</c>, which shows that the message has left.</summary>
+    /// <summary>
+    /// Starts the timeouts when this node receives its own <c>Attach</c>, which shows that the message has left.
+    /// </summary>
     private void OnAttachSent(Instant now, Attach attach, Effects effects)
     {
         _deadline = now + configuration.Timing.Consensus;
@@ -118,7 +120,10 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         effects.After(configuration.Timing.Join, due);
     }
 
-    /// <summary>Works out which remote nodes the next view should list and whether a new view is needed, and reports any change to membership.</summary>
+    /// <summary>
+    /// Works out which remote nodes the next view should list and whether a new view is needed, and reports any change
+    /// to membership.
+    /// </summary>
     private void Check(Instant now, Connectivity connectivity, Effects effects)
     {
         Invariant.That(connectivity.Self == self && !configuration.RemoteNodes.Contains(self));

@@ -99,7 +99,8 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
         _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
         // Outlast a long token, so that an outage that it tolerates moves no resources through the routers either.
-        var inToken = timing.DetectsFast ? 0 : (int)Math.Min((timing.Token.Ticks - 1) / Interval.Ticks + 2, MaxPingsInToken);
+        var inToken =
+            timing.DetectsFast ? 0 : (int)Math.Min((timing.Token.Ticks - 1) / Interval.Ticks + 2, MaxPingsInToken);
         foreach (var router in _routers) router.MissedToDie = Math.Max(Router.LeastMissedToDie, inToken);
         if (!_isArmed && _routers.Length > 0) Ping(now, effects);
     }

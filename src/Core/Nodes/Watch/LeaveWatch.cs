@@ -37,7 +37,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Commands = [typeof(CallEnded)],
     };
 
-    // The client name of each watcher. A watcher on another member has the default call, and stands for all clients there.
+    // The client name of each watcher. A watcher on another member has the default call, and stands for all clients
+    // there.
     private readonly SortedDictionary<Watcher, string> _watchers = [];
 
     // The watchers that have not finished the current step.

@@ -43,7 +43,8 @@ internal sealed class Incumbents
         if (others.Exists(each => each.StartedAt < own.StartedAt && now < each.ExpiresAt))
             return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
 
-        // A poll names the rival that an earlier verdict reported. This process has thus outlived the start of that younger one, which must be a clone.
+        // A poll names the rival that an earlier verdict reported. This process has thus outlived the start of that
+        // younger one, which must be a clone.
         others.RemoveAll(each => each.StartedAt < own.StartedAt);
         if (others.Find(each => each.Id == poll.Rival) is { } proved) proved.IsCopy = true;
         return (null, others.Where(each => !each.IsCopy).MaxBy(each => each.HeardAt)?.Id ?? 0);

@@ -138,7 +138,9 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         RegistersOn(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
             ?? GrantLedger.Empty;
 
-    /// <summary>Takes the next step of the claim after a read. Returns the verdict, or null while there is none yet.</summary>
+    /// <summary>
+    /// Takes the next step of the claim after a read. Returns the verdict, or null while there is none yet.
+    /// </summary>
     private VoteVerdict? Advance(Instant now, VotePoll poll)
     {
         var report = poll.Report;
@@ -190,7 +192,9 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         return null;
     }
 
-    /// <summary>Returns a higher ballot. Its low part is this node's index, so no two nodes use the same ballot.</summary>
+    /// <summary>
+    /// Returns a higher ballot. Its low part is this node's index, so no two nodes use the same ballot.
+    /// </summary>
     private ulong BallotAbove(ulong ballot) => (ballot / NodeSet.Capacity + 1) * NodeSet.Capacity + self.Index;
 
     /// <summary>One Disk Paxos ballot of this node.</summary>

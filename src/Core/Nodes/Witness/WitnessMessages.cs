@@ -113,7 +113,10 @@ internal enum VoteOutcome
 
 /// <summary>From a node to its arbiter.</summary>
 /// <param name="AgeMs">How long the sender's process has run.</param>
-/// <param name="Rival">Repeats <see cref="VoteVerdict.Rival"/>, which proves that the sender and that rival process have run at the same time.</param>
+/// <param name="Rival">
+/// Repeats <see cref="VoteVerdict.Rival"/>, which proves that the sender and that rival process have run at the same
+/// time.
+/// </param>
 /// <param name="WasSuperseded">The last verdict was <see cref="VoteOutcome.OlderGeneration"/>.</param>
 [Wire(41, 0), Since(3)]
 internal sealed partial record VotePoll(
@@ -197,7 +200,10 @@ internal sealed partial record VoteRegister(
     public static VoteRegister Empty { get; } = new(
         Promised: 0, Accepted: 0, Identity: 0, GrantLedger.Empty, ViewId.None);
 
-    /// <summary>Returns the register after it has accepted a ledger in the promised ballot. If that overwrites the ledger of another set of devices, the floor rises to the overwritten ledger's newest grant.</summary>
+    /// <summary>
+    /// Returns the register after it has accepted a ledger in the promised ballot. If that overwrites the ledger of
+    /// another set of devices, the floor rises to the overwritten ledger's newest grant.
+    /// </summary>
     public VoteRegister Accept(ulong identity, GrantLedger ledger) => new(
         Promised, Promised, identity, ledger,
         identity != Identity && Ledger.Newest.View.Packed > Floor.Packed ? Ledger.Newest.View : Floor);

@@ -33,9 +33,11 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         foreach (var node in state.Nodes)
         foreach (var record in node.Record?.Resources ?? [])
         {
-            var hasExpired = record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit;
+            var hasExpired =
+                record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit;
             if (!hasExpired) continue;
-            var delete = graph.Add("lrm_delete", instance: null, node, isRequired: true, "the shutdown lock has expired");
+            var delete =
+                graph.Add("lrm_delete", instance: null, node, isRequired: true, "the shutdown lock has expired");
             delete.RecordId = record.Id;
         }
     }

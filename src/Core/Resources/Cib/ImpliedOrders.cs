@@ -69,7 +69,10 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(fences.Where(fence => fence.Node is { } lost && !one.IsKnownOn[lost.Index]), Of(one, "start"));
     }
 
-    /// <summary>For two resources that must not share a node: on each node, orders the end of one's role before the start of the other's.</summary>
+    /// <summary>
+    /// For two resources that must not share a node: on each node, orders the end of one's role before the start of the
+    /// other's.
+    /// </summary>
     private void KeepApart(Instance leaving, Role left, Instance coming, Role taken)
     {
         if ((left, taken) != (Role.Unknown, Role.Unknown) && !state.Has(Quirk.RivalRolesWait)) return;
@@ -95,7 +98,10 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(here[state.Options.FencingAction], Of(connection, "stop", "clear_failcount"));
     }
 
-    /// <summary>Orders the fencing or shutdown of the coordinator after that of the other nodes. If serial, the others are also ordered among themselves, by name.</summary>
+    /// <summary>
+    /// Orders the fencing or shutdown of the coordinator after that of the other nodes. If serial, the others are also
+    /// ordered among themselves, by name.
+    /// </summary>
     private void EndCoordinatorLast(string task, bool isSerial) => Chain(_steps[(null, task)]
         .Where(each => !each.IsPseudo).OrderBy(each => each.Node?.Name, StringComparer.Ordinal)
         .GroupBy(each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null))

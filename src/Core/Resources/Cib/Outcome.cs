@@ -43,7 +43,9 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         }
     }
 
-    /// <summary>Whether to omit an unmanaged group or clone that is active only on offline nodes, as Pacemaker does.</summary>
+    /// <summary>
+    /// Whether to omit an unmanaged group or clone that is active only on offline nodes, as Pacemaker does.
+    /// </summary>
     private bool IsUnlisted(Instance resource) => state.Has(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
         && Array.Exists(resource.Primitives, IsLeftBehind)
         && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);

@@ -17,7 +17,8 @@ internal static class ShutdownLocks
         {
             if (state.Find(record.Id) is not
                 { IsPrimitive: true, EnclosingClone: null, IsFenceDevice: false, RemoteNode: null } instance) continue;
-            // An active resource is locked when its only node shuts down. A stopped one stays locked if the node's record has the time of a lock, until the limit has passed. A limit of zero means forever.
+            // An active resource is locked when its only node shuts down. A stopped one stays locked if the node's
+            // record has the time of a lock, until the limit has passed. A limit of zero means forever.
             var isLocked = instance.IsActive
                 ? node.IsShuttingDown && instance.RunningOn is [var home] && home == node
                 : record.ShutdownLock > 0 && (limit == 0 || state.Input.Now <= record.ShutdownLock + limit);

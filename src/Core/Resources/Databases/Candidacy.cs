@@ -18,7 +18,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     /// <summary>How long a candidate waits for answers that its proof does not need.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a forced candidate waits for the answers of running copies, which could prevent a loss of writes.</summary>
+    /// <summary>
+    /// How long a forced candidate waits for the answers of running copies, which could prevent a loss of writes.
+    /// </summary>
     private static readonly TimeSpan ForcedTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -42,7 +44,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
 
     private NodeSet Reachable => (input.Nodes & input.Members) + input.Self;
 
-    /// <summary>Declines the promotion, but waits first if the attempt is younger than <see cref="ShortestAttempt"/>.</summary>
+    /// <summary>
+    /// Declines the promotion, but waits first if the attempt is younger than <see cref="ShortestAttempt"/>.
+    /// </summary>
     public static CopyStep GiveUp(CopyInput input) =>
         input.Age < ShortestAttempt ? new CopyStep.Wait() : new CopyStep.Decline();
 
@@ -129,7 +133,10 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
             .Any(each => each.Copy is { Data: CopyData.Whole, IsReplaying: false } && Succession.CanServe(each.Copy));
     }
 
-    /// <summary>Whether a node's copy may have more WAL than this one. Its answer could then save writes that no synchronous rule protects, or avoid a rewind. A copy that is down has no keeper that would answer.</summary>
+    /// <summary>
+    /// Whether a node's copy may have more WAL than this one. Its answer could then save writes that no synchronous
+    /// rule protects, or avoid a rewind. A copy that is down has no keeper that would answer.
+    /// </summary>
     private bool MayBeAhead(NodeId node)
     {
         if (Record.Forced == input.Self) return true;
@@ -138,7 +145,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         return Record.Rule.IsAlone && Record.Primary == name;
     }
 
-    /// <summary>Fetches missing WAL from the furthest copy that answered, and commits the win once none is ahead.</summary>
+    /// <summary>
+    /// Fetches missing WAL from the furthest copy that answered, and commits the win once none is ahead.
+    /// </summary>
     private CopyStep CatchUp(NodeSet answered, bool isForced)
     {
         var isAdopted = Record.Primary is null || Record.IsForeign(Local);
@@ -162,7 +171,9 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
     }
 
     /// <summary>
-    /// Returns the record that makes this copy the primary. It lists the holders (the copies that together have every acknowledged write) at once, so that a failover is possible even if this node is lost before any standby follows it.
+    /// Returns the record that makes this copy the primary. It lists the holders (the copies that together have every
+    /// acknowledged write) at once, so that a failover is possible even if this node is lost before any standby follows
+    /// it.
     /// </summary>
     private DatabaseRecord Win(CopyReport[] others, bool isForced)
     {
@@ -170,7 +181,8 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         var awaited = others.Where(each => !input.NeverSync.Contains(each.Node)).Select(each => each.Name);
         var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
         var level = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
-        // One copy at the same position has every write. Without one, no holder is known after a forced or asynchronous failover. Otherwise the previous primary, or else the previous holders, have every write.
+        // One copy at the same position has every write. Without one, no holder is known after a forced or asynchronous
+        // failover. Otherwise the previous primary, or else the previous holders, have every write.
         IReadOnlyList<CopyName> complete = level.Length > 0 ? level[..1]
             : isForced || Record.Near.Count > 0 ? []
             : Record.Primary is { } previous && previous.Node != input.Self ? new[] { previous }

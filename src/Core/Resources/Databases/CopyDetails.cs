@@ -38,7 +38,9 @@ internal sealed record CopyDetails
     /// <summary>How long an attached standby has neither streamed nor replayed.</summary>
     public TimeSpan Silence { get; init; }
 
-    /// <summary>The time since the upstream's WAL was last checked. Null before the first check, and zero while one runs.</summary>
+    /// <summary>
+    /// The time since the upstream's WAL was last checked. Null before the first check, and zero while one runs.
+    /// </summary>
     public TimeSpan? SinceCheck { get; init; }
 
     /// <summary>The result of the last check of this upstream; null unless it has ended and succeeded.</summary>

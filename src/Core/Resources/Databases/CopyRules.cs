@@ -25,7 +25,8 @@ internal static class CopyRules
     public static CopyReport? Report(CopyInput input)
     {
         if (input is not { State: { Record: var record } state, Local: var local } || IsRolledBack(input)) return null;
-        // While part of the data is missing, keep reporting the last position. The part may come back in an older state, and only a comparison with that position would reveal the rollback.
+        // While part of the data is missing, keep reporting the last position. The part may come back in an older
+        // state, and only a comparison with that position would reveal the rollback.
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))

@@ -78,7 +78,9 @@ internal abstract record CopyStep
     public sealed record Attach : CopyStep;
 
     /// <summary>Notes that the copy cannot follow the upstream.</summary>
-    /// <param name="Fork">The LSN from which the copy has WAL that the upstream lacks, or null if it has not diverged.</param>
+    /// <param name="Fork">
+    /// The LSN from which the copy has WAL that the upstream lacks, or null if it has not diverged.
+    /// </param>
     public sealed record Reject(ulong? Fork) : CopyStep
     {
         public FollowObstacle Obstacle => Fork is null ? FollowObstacle.WalMissing : FollowObstacle.Diverged;

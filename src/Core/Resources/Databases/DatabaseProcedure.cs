@@ -14,10 +14,14 @@ internal enum DatabaseTask
     Undo,
 }
 
-/// <summary>The progress of a <see cref="DatabaseProcedure"/>. Each task passes through some of these stages, in this order.</summary>
+/// <summary>
+/// The progress of a <see cref="DatabaseProcedure"/>. Each task passes through some of these stages, in this order.
+/// </summary>
 internal enum DatabaseStage
 {
-    /// <summary>The nodes check for anything that would make the procedure fail later. The database keeps serving.</summary>
+    /// <summary>
+    /// The nodes check for anything that would make the procedure fail later. The database keeps serving.
+    /// </summary>
     Checking,
 
     /// <summary>The standbys restart one by one.</summary>
@@ -101,7 +105,9 @@ internal sealed partial record DatabaseGoal(
     public static DatabaseGoal RestoreTo(RestoreTarget target) => new(DatabaseTask.Restore, NoTime, Target: target);
 
     /// <summary>
-    /// Returns the parameters that the procedure's command must set in a stage, or null. An undo needs them in the later stages too, because it proceeds as soon as one copy has them, and that copy may never have applied the parameters of the upgrade.
+    /// Returns the parameters that the procedure's command must set in a stage, or null. An undo needs them in the
+    /// later stages too, because it proceeds as soon as one copy has them, and that copy may never have applied the
+    /// parameters of the upgrade.
     /// </summary>
     public ServerPlace? DueIn(DatabaseStage stage) => stage == DatabaseStage.Ready
         || (Task == DatabaseTask.Undo && stage is DatabaseStage.Following or DatabaseStage.Done)
@@ -150,7 +156,9 @@ internal sealed partial record DatabaseProcedure(
     /// <summary>Identifies this stage of this procedure.</summary>
     public ulong Round => Id + (ulong)Stage;
 
-    /// <summary>Whether a copy runs the version that the goal names, if any. Any other copy must be left as it is.</summary>
+    /// <summary>
+    /// Whether a copy runs the version that the goal names, if any. Any other copy must be left as it is.
+    /// </summary>
     public bool Concerns(LocalCopy copy) => Goal.Place is not { } place || place.Version == copy.Version;
 }
 
@@ -164,7 +172,10 @@ internal sealed partial record FormerDatabase(
     [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Holders, ulong ResumedAt,
     [Since(FeatureLevel.VerifiedRestores)] ServerPlace? Successor = null)
 {
-    /// <summary>Returns the old copies that together have every write, and so could elect a primary: the old primary, or else all holders. Returns none if a needed copy is not on one of the given nodes.</summary>
+    /// <summary>
+    /// Returns the old copies that together have every write, and so could elect a primary: the old primary, or else
+    /// all holders. Returns none if a needed copy is not on one of the given nodes.
+    /// </summary>
     public IReadOnlyList<CopyName> ProofOn(NodeSet nodes) => nodes.Contains(Primary.Node) ? [Primary]
         : Holders.All(each => nodes.Contains(each.Node)) ? Holders
         : [];

@@ -49,7 +49,9 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// <param name="Term">Counts the elections.</param>
 /// <param name="Forced">The node that an operator lets win the next election, even if writes may be lost.</param>
 /// <param name="ResumedAt">The LSN at which a primary last continued its timeline after a clean stop.</param>
-/// <param name="Former">The record from before the last upgrade. It is kept until that upgrade is undone or the next is ready.</param>
+/// <param name="Former">
+/// The record from before the last upgrade. It is kept until that upgrade is undone or the next is ready.
+/// </param>
 /// <param name="Left">The timelines that restores have abandoned.</param>
 /// <param name="NewSystem">
 /// The system identifier of a database that the cluster has created, upgraded to or returned to, until its primary has

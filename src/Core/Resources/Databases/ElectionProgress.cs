@@ -24,10 +24,13 @@ internal sealed class ElectionProgress
     // How long the last opening commit took.
     private TimeSpan _commitTime;
 
-    // This node's latest attempt and the one before it, while their opening commits have not been seen, with the time that each has waited for its commit. An attempt of zero means none.
+    // This node's latest attempt and the one before it, while their opening commits have not been seen, with the time
+    // that each has waited for its commit. An attempt of zero means none.
     private (ulong Attempt, TimeSpan Waited) _opening, _abandoned;
 
-    /// <summary>Records the progress that the input shows, and returns it with <see cref="CopyInput.IsStandstill"/> set.</summary>
+    /// <summary>
+    /// Records the progress that the input shows, and returns it with <see cref="CopyInput.IsStandstill"/> set.
+    /// </summary>
     public CopyInput AddTo(CopyInput input)
     {
         var now = MilestoneOf(input);

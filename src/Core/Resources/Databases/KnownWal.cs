@@ -13,7 +13,10 @@ namespace Ocf.Resources;
 /// <param name="IsLeft">An earlier restore has abandoned this history, so no later timeline continues it.</param>
 internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = null, bool IsLeft = false)
 {
-    /// <summary>Returns the history that a restore replays: the one from before the last restore if that is being undone, an abandoned timeline if it was current at the target time, and otherwise the present one.</summary>
+    /// <summary>
+    /// Returns the history that a restore replays: the one from before the last restore if that is being undone, an
+    /// abandoned timeline if it was current at the target time, and otherwise the present one.
+    /// </summary>
     public static KnownWal Of(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes)
     {
         var record = state.Record;

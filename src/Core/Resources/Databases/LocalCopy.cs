@@ -105,7 +105,10 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="Obstacle">Why the copy could not follow its last upstream. It is kept after a detach.</param>
 /// <param name="Fault">What has gone wrong last, for an operator.</param>
 /// <param name="Rule">On a primary: the synchronous replication rule that was applied last.</param>
-/// <param name="Barrier">A position that the primary reached after <c>Rule</c> took effect, so every write acknowledged under an earlier rule lies before it. Null until it is known.</param>
+/// <param name="Barrier">
+/// A position that the primary reached after <c>Rule</c> took effect, so every write acknowledged under an earlier rule
+/// lies before it. Null until it is known.
+/// </param>
 /// <param name="IsReplaying">A promotion would have to wait for WAL that the standby has, and has not replayed.</param>
 /// <param name="IsUnreachable">Its server listens on none of its node's addresses.</param>
 /// <param name="IsIncomplete">
@@ -168,7 +171,10 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
 
     public CopyName Name => new(Node, Copy.Id);
 
-    /// <summary>Whether this report must be published. Until <see cref="ProgressPause"/> has passed, mere progress does not count as a difference.</summary>
+    /// <summary>
+    /// Whether this report must be published. Until <see cref="ProgressPause"/> has passed, mere progress does not
+    /// count as a difference.
+    /// </summary>
     public bool DiffersFrom(CopyReport? published, TimeSpan sinceThen) =>
         sinceThen >= ProgressPause ? this != published : WithoutProgress() != published?.WithoutProgress();
 

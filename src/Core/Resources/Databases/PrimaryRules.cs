@@ -33,7 +33,8 @@ internal static class PrimaryRules
 
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
-        // An unreachable standby becomes synchronous only as a last resort: a commit that no other standby has would force its promotion.
+        // An unreachable standby becomes synchronous only as a last resort: a commit that no other standby has would
+        // force its promotion.
         var hasReachable = streams.Any(
             each => (input.Members - input.NeverSync).Contains(each.Copy.Node) && IsReachable(each.Copy));
         var rule = ChooseRule(

@@ -124,7 +124,8 @@ internal static class ReplacementRules
     {
         var record = state.Record;
         var next = Naming(record, made.System, made.Timeline, new(input.Self, made.Id), holders: []);
-        // Only an upgrade has From. It saves the old record for an undo, whereas a restore records the abandoned timeline.
+        // Only an upgrade has From. It saves the old record for an undo, whereas a restore records the abandoned
+        // timeline.
         if (procedure.From is { } place && record.Primary is { } primary)
             return next with
             {

@@ -31,7 +31,10 @@ internal sealed partial record RestoreTarget(
     public static RestoreTarget SetAside { get; } = new(RestoreTargetKind.SetAside);
 }
 
-/// <summary>Whether the command that requested a restore may have missed its outcome. This decides whether a repeated command follows that restore or starts another.</summary>
+/// <summary>
+/// Whether the command that requested a restore may have missed its outcome. This decides whether a repeated command
+/// follows that restore or starts another.
+/// </summary>
 internal enum CommandWatch
 {
     /// <summary>A command has reported the outcome, so the same command now orders another restore.</summary>

@@ -36,7 +36,8 @@ internal static class StandbyRules
     }
 
     /// <summary>
-    /// Whether a cleanly stopped primary may continue its own timeline, which no other copy has continued. No primary resumes twice at one position, because a restored snapshot would write the same positions again.
+    /// Whether a cleanly stopped primary may continue its own timeline, which no other copy has continued. No primary
+    /// resumes twice at one position, because a restored snapshot would write the same positions again.
     /// </summary>
     public static bool MayResume(DatabaseRecord record, CopyInput input) =>
         input.Local is { CanResume: true, Server: ServerState.Down, Position: var end } && end.Lsn > record.ResumedAt

@@ -17,7 +17,9 @@ internal static class Succession
     private const int SlotlessScore = 5, FetchingScore = 3, ReplayingScore = 2, LastResortScore = 1;
 
     /// <summary>
-    /// Returns the nodes whose copies an election must wait for, or none if the present copies together have every acknowledged write. The last primary suffices, or all holders, or one asynchronous standby within the allowed lag. Without a record any node may have the newest data.
+    /// Returns the nodes whose copies an election must wait for, or none if the present copies together have every
+    /// acknowledged write. The last primary suffices, or all holders, or one asynchronous standby within the allowed
+    /// lag. Without a record any node may have the newest data.
     /// </summary>
     public static NodeSet Missing(DatabaseState state, NodeSet nodes, NodeSet present)
     {

@@ -14,7 +14,10 @@ internal static class UpstreamRules
     /// <summary>How long an attached standby may neither stream nor replay before it is detached.</summary>
     private static readonly TimeSpan FirstSilence = TimeSpan.FromSeconds(3);
 
-    /// <summary>The limit after a failed attachment. A receiver may need this long to get past the dead addresses of its upstream.</summary>
+    /// <summary>
+    /// The limit after a failed attachment. A receiver may need this long to get past the dead addresses of its
+    /// upstream.
+    /// </summary>
     private static readonly TimeSpan LaterSilence = TimeSpan.FromSeconds(30);
 
     /// <summary>The next step towards a stream from that node; null if there is none to take now.</summary>
@@ -29,7 +32,8 @@ internal static class UpstreamRules
             return details.Silence > (details.HasFailedToStream ? LaterSilence : FirstSilence)
                 ? new CopyStep.Detach()
                 : null;
-        // Wait for a final position. Also wait while the replay process is stalled, because that process starts the stream, and is restarted only while the standby is detached.
+        // Wait for a final position. Also wait while the replay process is stalled, because that process starts the
+        // stream, and is restarted only while the standby is detached.
         if (!local.IsFinal || details.Stall > TimeSpan.Zero || details.History is not { } own) return null;
 
         // Commits wait for the first standby, and one that ends where the new timeline begins needs no check.
@@ -38,7 +42,8 @@ internal static class UpstreamRules
             return new CopyStep.Attach();
 
         var step = details.Checked is { } theirs ? Judge(own, theirs, isPrimary: primary is not null) : null;
-        // If the primary has removed WAL that this copy needs, get it from the archive. Each job fetches only some WAL, so a copy that is far behind does not fill its disk.
+        // If the primary has removed WAL that this copy needs, get it from the archive. Each job fetches only some WAL,
+        // so a copy that is far behind does not fill its disk.
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
         if (step is CopyStep.Reject { Fork: null } && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);

@@ -116,7 +116,8 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         foreach (var fact in notice.Facts)
         {
             var known = Of(fact.Node);
-            // An incarnation may fail to open the device and succeed later, so its report replaces "not armed". It never stops an armed watchdog without a further proof.
+            // An incarnation may fail to open the device and succeed later, so its report replaces "not armed". It
+            // never stops an armed watchdog without a further proof.
             var supersedes = fact.Incarnation > known.Incarnation
                 || (fact.Incarnation == known.Incarnation && known.Armed == default);
             if (supersedes) known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
@@ -163,7 +164,9 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public WatchdogTimes TimesOf(NodeId node, FencingDevice device) =>
         new(new TimeSpan(Math.Max(WatchdogTerms.Of(device).Timeout.Ticks, Of(node).Armed.Timeout.Ticks)));
 
-    /// <summary>Whether every other member has reported, in this view, the same configured watchdog for the fact's node.</summary>
+    /// <summary>
+    /// Whether every other member has reported, in this view, the same configured watchdog for the fact's node.
+    /// </summary>
     private bool DoMembersAgree(View view, WatchdogFact fact)
     {
         foreach (var member in view.Nodes - view.Remotes - off.Self)
@@ -173,7 +176,10 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         return true;
     }
 
-    /// <summary>Records each node's watchdog as the cluster file has it. If it has changed, the node's incarnations so far are in doubt.</summary>
+    /// <summary>
+    /// Records each node's watchdog as the cluster file has it. If it has changed, the node's incarnations so far are
+    /// in doubt.
+    /// </summary>
     /// <returns>True if the watchdog of some node has changed.</returns>
     private bool CompareFile(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
@@ -227,7 +233,9 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         Set(WithDoubtBefore(incarnation, known with { Doubted = doubted }) with { Compared = incarnation });
     }
 
-    /// <summary>Doubts the last seen incarnation if the given one has replaced it before its file was compared.</summary>
+    /// <summary>
+    /// Doubts the last seen incarnation if the given one has replaced it before its file was compared.
+    /// </summary>
     private static WatchdogFact WithDoubtBefore(ulong incarnation, WatchdogFact fact) =>
         fact.Compared < fact.Seen && fact.Seen < incarnation
             ? fact with { Doubted = Math.Max(fact.Doubted, fact.Seen) }

@@ -141,13 +141,17 @@ internal sealed class Detachments(OffKnowledge off)
         _stored = (view.Id, storedBefore + from);
         var members = view.Nodes - view.Remotes;
         if (!_stored.By.Contains(members + off.Self)) return;
-        // Quorum is not enough: half of the nodes may have it, and it could later pass to nodes that missed the announcement.
+        // Quorum is not enough: half of the nodes may have it, and it could later pass to nodes that missed the
+        // announcement.
         var isMajority = off.IsQuorate && (ViewQuorum.Of(view, Cluster)?.MeetsAllLaterQuorums
             ?? (members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members)));
         effects.Raise(new DetachRecorded(view.Id, isMajority));
     }
 
-    /// <summary>Revokes an earlier incarnation's detachment once this one has quorum and, if it has a watchdog, has held a lease.</summary>
+    /// <summary>
+    /// Revokes an earlier incarnation's detachment once this one has quorum and, if it has a watchdog, has held a
+    /// lease.
+    /// </summary>
     private void Reattach(Effects effects)
     {
         if (!_records.TryGetValue(off.Self.Index, out var own) || !own.Fact.IsDetached) return;

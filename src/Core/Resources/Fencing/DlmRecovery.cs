@@ -18,7 +18,9 @@ internal static class DlmRecovery
 
         var isAllKnown = off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes);
         var response = new DlmRecoveryTold(Refusal: "", isAllKnown);
-        // Recovery needs a record that the incarnation is off. A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon. A fenced node must also have left the view, or dlm_controld would begin a recovery with it, and never complete the next.
+        // Recovery needs a record that the incarnation is off. A later incarnation alone proves nothing, because the
+        // kernel outlives a restart of the daemon. A fenced node must also have left the view, or dlm_controld would
+        // begin a recovery with it, and never complete the next.
         var mayRecover = request.Incarnation > 0 && off.Facts.Any(fact =>
             (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation
             && !(view.Contains(fact.Node) && off.IsOver(fact.Node)));

@@ -97,7 +97,8 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
         var turn = 0;
         if (levels != 0)
         {
-            // The executor changes with each round of the levels. Unless there are doubters, it also changes with each level.
+            // The executor changes with each round of the levels. Unless there are doubters, it also changes with each
+            // level.
             var round = Turn / levels;
             var offset = able.Overlaps(doubters) ? 0 : Turn % levels;
             turn = (round + offset) % able.Count;

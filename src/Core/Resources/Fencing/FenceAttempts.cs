@@ -343,7 +343,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
     }
 
-    /// <summary>Reports the result of a try. A confirmation ends the attempt, and any other outcome schedules the next try.</summary>
+    /// <summary>
+    /// Reports the result of a try. A confirmation ends the attempt, and any other outcome schedules the next try.
+    /// </summary>
     /// <param name="at">The wall-clock time of the last device's reply; zero if there was none.</param>
     private void End(Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long at = 0)
     {

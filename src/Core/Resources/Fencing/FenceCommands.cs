@@ -111,7 +111,9 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
                     End(order, FenceOutcome.Confirmed, why: "", effects);
     }
 
-    /// <summary>Sends all pending commands to the coordinator, and repeats that once per token while any remain.</summary>
+    /// <summary>
+    /// Sends all pending commands to the coordinator, and repeats that once per token while any remain.
+    /// </summary>
     private void Forward(Effects effects)
     {
         if ((_waiting.Count == 0 && _terminatedBy is null) || _isArmed) return;

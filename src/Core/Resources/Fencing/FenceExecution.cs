@@ -173,7 +173,10 @@ internal sealed class FenceExecution(
         return null;
     }
 
-    /// <summary>Counts a device's "off". After the last one, it starts the status queries, or confirms the fencing if none remain.</summary>
+    /// <summary>
+    /// Counts a device's "off". After the last one, it starts the status queries, or confirms the fencing if none
+    /// remain.
+    /// </summary>
     private FenceResult? OnOff(Instant now, Running running, View? view, Effects effects)
     {
         Invariant.That(running.Open > 0);

@@ -36,7 +36,8 @@ public static class FenceHistory
     /// </summary>
     internal static FenceLine[] Read(string line)
     {
-        // FenceAnnouncements writes the line as eight NAME=value fields, followed by two with quoted texts. Names contain no spaces, and texts contain no quotes.
+        // FenceAnnouncements writes the line as eight NAME=value fields, followed by two with quoted texts. Names
+        // contain no spaces, and texts contain no quotes.
         const int partCount = 5, fieldsBeforeFirstQuote = 9;
         var parts = line.Split('"');
         string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];

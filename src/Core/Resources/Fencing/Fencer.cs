@@ -297,7 +297,10 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         effects.Raise(new FenceEnded(entry));
     }
 
-    /// <summary>Handles an operator's command. A manual confirmation may first be held, until the devices have shown that this node is not fenced itself.</summary>
+    /// <summary>
+    /// Handles an operator's command. A manual confirmation may first be held, until the devices have shown that this
+    /// node is not fenced itself.
+    /// </summary>
     private void OnFenceCommand(Instant now, FenceNode request, Effects effects)
     {
         var isHeld = request is { IsOff: true, Life: not null }
@@ -442,7 +445,10 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         _attempts.Reconcile(now, effects);
     }
 
-    /// <summary>Handles a device's reply. If it ends the check that this node is not fenced itself, it releases the request, result or command that was held, along with a reason if that must be refused. Any other reply belongs to a try.</summary>
+    /// <summary>
+    /// Handles a device's reply. If it ends the check that this node is not fenced itself, it releases the request,
+    /// result or command that was held, along with a reason if that must be refused. Any other reply belongs to a try.
+    /// </summary>
     private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
     {
         switch (_access.OnReply(reply))

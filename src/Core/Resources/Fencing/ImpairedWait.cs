@@ -6,7 +6,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Delays fencing by an impaired node: one with no carrier, a slow processor or bad links. It waits longer than any healthy node before it fences a lost peer, because the fault is probably its own (an-idle-node-without-a-carrier-does-not-fence-its-peer). The wait is bounded, so a sole survivor still recovers.
+/// Delays fencing by an impaired node: one with no carrier, a slow processor or bad links. It waits longer than any
+/// healthy node before it fences a lost peer, because the fault is probably its own
+/// (an-idle-node-without-a-carrier-does-not-fence-its-peer). The wait is bounded, so a sole survivor still recovers.
 /// </summary>
 internal sealed class ImpairedWait(OffKnowledge off)
 {
@@ -70,7 +72,8 @@ internal sealed class ImpairedWait(OffKnowledge off)
 
     /// <summary>Begins the wait for that peer, unless it has begun already.</summary>
     /// <returns>
-    /// The delay until the caller must ask again, or zero if the fencing may begin. It is at most a heartbeat, because the repair of this node, or an operator's command, ends the wait early.
+    /// The delay until the caller must ask again, or zero if the fencing may begin. It is at most a heartbeat, because
+    /// the repair of this node, or an operator's command, ends the wait early.
     /// </returns>
     public TimeSpan Defer(Instant now, NodeId peer)
     {

@@ -28,7 +28,8 @@ internal sealed class NodeAdmission(OffKnowledge off, FenceExecution execution)
     // The last report on whether this node can fence itself. While there is none, admission does not depend on that.
     private SelfFencingChanged? _own;
 
-    // The members that have stored this node's report in this view, and the peers whose reports this node has yet to acknowledge.
+    // The members that have stored this node's report in this view, and the peers whose reports this node has yet to
+    // acknowledge.
     private NodeSet _holders;
     private NodeSet _unanswered;
     private bool _lacksStorage;

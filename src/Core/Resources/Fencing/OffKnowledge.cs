@@ -117,7 +117,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
             return;
         }
 
-        // This start follows 'ocf cluster recover'. The lost nodes may have known later incarnations of the others, so only the operator's declaration counts.
+        // This start follows 'ocf cluster recover'. The lost nodes may have known later incarnations of the others, so
+        // only the operator's declaration counts.
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, First: 0, NodeSet.Capacity));
         foreach (var node in generation.Lost)
         {

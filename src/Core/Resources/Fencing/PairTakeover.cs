@@ -25,7 +25,9 @@ internal sealed class PairTakeover
     /// </summary>
     public void OnStarted(Started started) => _mayLackHistory = started.History is { IsNew: false };
 
-    /// <summary>Holds back the fact that the peer is off, and asks for a higher epoch. Returns false if the fact counts at once.</summary>
+    /// <summary>
+    /// Holds back the fact that the peer is off, and asks for a higher epoch. Returns false if the fact counts at once.
+    /// </summary>
     public bool TryHold(OffFact fact, View view, ClusterConfiguration cluster, Effects effects)
     {
         if (!_mayLackHistory || !PairRules.IsMember(cluster, fact.Node)) return false;

@@ -112,7 +112,9 @@ internal sealed class RebootLimit(OffKnowledge off)
         && !off.Facts.Any(
             fact => fact.Node == last.Node && fact.Reason == OffReason.Left && fact.Life >= last.Incarnation);
 
-    /// <summary>A node's return after a fencing. It was <c>Age</c> old when this node recorded it, at <c>NotedAt</c>.</summary>
+    /// <summary>
+    /// A node's return after a fencing. It was <c>Age</c> old when this node recorded it, at <c>NotedAt</c>.
+    /// </summary>
     private sealed record Return(NodeId Node, ulong Incarnation, Instant NotedAt, TimeSpan Age)
     {
         public TimeSpan AgeAt(Instant now) => now > NotedAt ? Age + (now - NotedAt) : Age;

@@ -7,10 +7,13 @@ namespace Ocf.Resources;
 /// <param name="Configured">The watchdog in the observer's cluster file.</param>
 /// <param name="Doubted">The last incarnation that may have run with a different watchdog, or with none.</param>
 /// <param name="Incarnation">The last incarnation that has reported its watchdog; zero if none has.</param>
-/// <param name="Armed">The settings that this incarnation reported as armed; the default value if it could not open the device.</param>
+/// <param name="Armed">
+/// The settings that this incarnation reported as armed; the default value if it could not open the device.
+/// </param>
 /// <param name="Seen">For a remote node: the number of its last incarnation in a view of the observer.</param>
 /// <param name="Compared">
-/// For a remote node: the number of the last incarnation whose heartbeat a member has compared with <paramref name="Configured"/>.
+/// For a remote node: the number of the last incarnation whose heartbeat a member has compared with
+/// <paramref name="Configured"/>.
 /// </param>
 [Wire]
 internal readonly partial record struct WatchdogFact(
@@ -18,7 +21,9 @@ internal readonly partial record struct WatchdogFact(
     [Since(FeatureLevel.RemoteWatchdogs)] ulong Seen = 0, [Since(FeatureLevel.RemoteWatchdogs)] ulong Compared = 0);
 
 /// <summary>
-/// Carries all that the sender knows about watchdogs. It is sent on three occasions: in each new view (before the <see cref="OffNotice"/>), after the sender has armed its watchdog, and when a node comes back into contact. A cluster that has never had a watchdog sends none.
+/// Carries all that the sender knows about watchdogs. It is sent on three occasions: in each new view (before the
+/// <see cref="OffNotice"/>), after the sender has armed its watchdog, and when a node comes back into contact. A
+/// cluster that has never had a watchdog sends none.
 /// </summary>
 [Wire(5, 12), Since(FeatureLevel.ArmedWatchdogs)]
 internal sealed partial record WatchdogNotice(

@@ -384,7 +384,10 @@ internal sealed class AgentCalls(LocalResources resources)
         Call(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, own.Update);
     }
 
-    /// <summary>Calls the resource's agent. A call that may activate the resource expires if a slow disk holds it back for a token.</summary>
+    /// <summary>
+    /// Calls the resource's agent. A call that may activate the resource expires if a slow disk holds it back for a
+    /// token.
+    /// </summary>
     public void Call(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
         PeerNews? update = null, int depth = 0)

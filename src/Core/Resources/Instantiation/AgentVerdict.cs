@@ -112,7 +112,9 @@ public static class AgentVerdict
     };
 
     /// <summary>
-    /// Returns the recovery that is still required after the action has succeeded. A stop clears a pending demotion, which would otherwise hit the next promotion (a-standby-that-once-failed-is-promoted-only-once). A stop also clears a pending fencing, because it was chosen instead only if the others could not do without the node.
+    /// Returns the recovery that is still required after the action has succeeded. A stop clears a pending demotion,
+    /// which would otherwise hit the next promotion (a-standby-that-once-failed-is-promoted-only-once). A stop also
+    /// clears a pending fencing, because it was chosen instead only if the others could not do without the node.
     /// </summary>
     internal static OnFail DemandAfter(AgentAction action, OnFail demand) => (action, demand) switch
     {

@@ -7,7 +7,9 @@ namespace Ocf.Resources;
 /// <param name="Parameters">The agent's parameters, each as <c>name=value</c>. The limits have the same form.</param>
 /// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
 /// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
-/// <param name="Successor">For an orphan (a deleted resource that may still run): the id of the resource that has replaced it; empty for none.</param>
+/// <param name="Successor">
+/// For an orphan (a deleted resource that may still run): the id of the resource that has replaced it; empty for none.
+/// </param>
 [Wire(6, 33), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionRecord(
     ulong Slot,

@@ -12,7 +12,11 @@ namespace Ocf.Resources;
 /// An operator may empty the data directory while an instance runs with parameters that the cluster file no longer has.
 /// No probe would find it, and it would run twice. So each change also goes to the <see cref="IBootNotes"/>, which the
 /// next start prefers (a-changed-resource-is-found-after-its-node-has-lost-its-disk).
-/// <para>So there are two sources at startup. Boot notes last until the machine reboots, and the last note for a resource counts. If there are none, the stored records count, but only if the stored <see cref="DefinitionBootRecord"/> names the current boot.</para>
+/// <para>
+/// So there are two sources at startup. Boot notes last until the machine reboots, and the last note for a resource
+/// counts. If there are none, the stored records count, but only if the stored <see cref="DefinitionBootRecord"/> names
+/// the current boot.
+/// </para>
 /// </remarks>
 internal sealed class DefinitionStore
 {

@@ -10,8 +10,13 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
 /// <param name="Dependents">The resources that stop before it, nearest first.</param>
-/// <param name="Users">A bit mask over <c>Dependents</c>. It marks those that need this resource, because a chain of groups and mandatory orders leads from it to them.</param>
-/// <param name="PromotedUsers">The same kind of mask, for the dependents that need this resource only in their promoted role.</param>
+/// <param name="Users">
+/// A bit mask over <c>Dependents</c>. It marks those that need this resource, because a chain of groups and mandatory
+/// orders leads from it to them.
+/// </param>
+/// <param name="PromotedUsers">
+/// The same kind of mask, for the dependents that need this resource only in their promoted role.
+/// </param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record Dependencies(
     [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
@@ -82,7 +87,8 @@ internal sealed partial record Dependencies(
                 .Where(place => place >= 0).Aggregate(0UL, (bits, place) => bits | 1UL << place);
         }
 
-        // Returns the direct and indirect users. All are stored, because the change that deletes the resource may remove the later links of the chain too.
+        // Returns the direct and indirect users. All are stored, because the change that deletes the resource may
+        // remove the later links of the chain too.
         List<StopStep> ChainOfUsers(Resource resource)
         {
             var chain = new List<StopStep> { new(resource.Index) };

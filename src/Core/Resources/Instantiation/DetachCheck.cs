@@ -29,7 +29,9 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
         calls.ProbeUnknown(effects);
     }
 
-    /// <summary>Reports what a leaving node leaves running, once those resources have settled, or that it does not detach.</summary>
+    /// <summary>
+    /// Reports what a leaving node leaves running, once those resources have settled, or that it does not detach.
+    /// </summary>
     public void AfterStep(Effects effects)
     {
         if (!resources.IsLeaving || alone.MayRejoin || resources.View is not { } view) return;

@@ -36,7 +36,9 @@ public sealed partial record RunAction(
     internal override bool IsPlausible => ActionId > 0;
 }
 
-/// <summary>Revokes the actions with ids up to <c>UpTo</c> that have not begun yet, because the configuration has changed.</summary>
+/// <summary>
+/// Revokes the actions with ids up to <c>UpTo</c> that have not begun yet, because the configuration has changed.
+/// </summary>
 [Wire(6, 10), Since(FeatureLevel.ChangesInView)]
 internal sealed partial record RevokeActions(ViewId View, long UpTo) : Message
 {

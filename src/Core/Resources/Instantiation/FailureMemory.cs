@@ -57,7 +57,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         configuration = next;
         foreach (var id in _kept.Where(each => configuration.FindResource(each) < 0).ToArray())
         {
-            var cleared = new FailuresChanged(id, FailCount: 0, ResourceBan.None, OnFail.Ignore, Reason: "", Failed: null);
+            var cleared =
+                new FailuresChanged(id, FailCount: 0, ResourceBan.None, OnFail.Ignore, Reason: "", Failed: null);
             Keep(cleared, effects);
         }
     }
@@ -133,7 +134,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     internal static FailuresRecalled? Read(Resource resource, string? value, out string boot)
     {
         boot = "";
-        if (value?.Split(' ', 6) is not [var origin, var countText, var banText, var demandsText, var failed, var reason])
+        if (value?.Split(' ', 6)
+            is not [var origin, var countText, var banText, var demandsText, var failed, var reason])
             return null;
         // The first word is BOOT@DIGEST@TIME. The digest and the time may be missing.
         var parts = origin.Split('@');

@@ -236,7 +236,8 @@ internal abstract class KnownResources
         };
         Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
 
-        // Link each deleted resource to its successor: the renamed resource, or else a new one with the same dependents.
+        // Link each deleted resource to its successor: the renamed resource, or else a new one with the same
+        // dependents.
         var created = CreatedBeside(previous.Resources.Select(each => each.Id).Concat(renamed.Values));
         foreach (var (resource, stays) in deleted)
         {
@@ -317,7 +318,10 @@ internal abstract class KnownResources
         resource.Instance, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
         StopsWhenDeleted(resource), resource.IsInDoubt) with { Successor = resource.Successor?.Definition.Id ?? "" };
 
-    /// <summary>Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id, or a new one.</summary>
+    /// <summary>
+    /// Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id,
+    /// or a new one.
+    /// </summary>
     private LocalResource Carry(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)
     {
         if (Find(next.Id) is { } known)

@@ -9,7 +9,9 @@ namespace Ocf.Resources;
 /// of which there is at most one.
 /// </summary>
 /// <remarks>
-/// <c>Definition</c> is what the configuration asks for, and <c>Applied</c> is what the instance runs with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
+/// <c>Definition</c> is what the configuration asks for, and <c>Applied</c> is what the instance runs with. While they
+/// differ, the resource is outdated, until a reload or a stop. A deleted resource is an orphan until nothing is left of
+/// it. If it was renamed or replaced, it is linked to the new resource as its predecessor.
 /// </remarks>
 /// <param name="number">Identifies the resource in timers. It is unique within this incarnation.</param>
 /// <param name="date">Returns the wall-clock time of the current step.</param>
@@ -657,7 +659,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     }
 
     /// <summary>
-    /// Records that the status was reported. If the failures have changed, it sends them to <see cref="FailureMemory"/> for the next incarnation, with any recovery that lasts until a cleanup.
+    /// Records that the status was reported. If the failures have changed, it sends them to <see cref="FailureMemory"/>
+    /// for the next incarnation, with any recovery that lasts until a cleanup.
     /// </summary>
     public void NoteReported(Effects effects)
     {

@@ -28,7 +28,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private long _weight;
     private AdmissionChanged _admission = AdmissionChanged.Admitted;
 
-    // The members that got a full report since the last configuration change. They get another after the next change, because a member that applied that change before this node waits for it.
+    // The members that got a full report since the last configuration change. They get another after the next change,
+    // because a member that applied that change before this node waits for it.
     private NodeSet _reportedTo;
 
     /// <summary>Null until the first view of this incarnation.</summary>
@@ -279,7 +280,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(Stopping >= 0);
     }
 
-    /// <summary>In a cluster with a witness, reports the total weight of the groups that run here whenever it changes.</summary>
+    /// <summary>
+    /// In a cluster with a witness, reports the total weight of the groups that run here whenever it changes.
+    /// </summary>
     private void ReportWeight(Effects effects)
     {
         if (Configuration.Quorum.Witness is null) return;
@@ -364,7 +367,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (!IsAdmitted(resource)
             && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })
         {
-            // An obstacle bans the resource here. Without one, admission is imminent, and "unknown" makes planning wait.
+            // An obstacle bans the resource here. Without one, admission is imminent, and "unknown" makes planning
+            // wait.
             if (_admission.Obstacle != "") return status with { Ban = ResourceBan.Here, Reason = _admission.Obstacle };
             if (_hasQuorum) return status with { State = ResourceState.Unknown };
         }

@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class LocalTickets(KnownResources resources)
 {
-    // The numbers of the resources that may be promoted. A failed instance stays in the set until it is seen unpromoted or stopped.
+    // The numbers of the resources that may be promoted. A failed instance stays in the set until it is seen unpromoted
+    // or stopped.
     private readonly SortedSet<int> _mayBePromoted = [];
 
     // By resource number: the generation for which another probe has been scheduled.

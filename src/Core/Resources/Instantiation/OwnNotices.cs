@@ -44,7 +44,8 @@ internal sealed class OwnNotices(NodeSet self, NodeSet nodes)
     }
 
     /// <summary>
-    /// Returns the timeout for the action that begins now. For an urgent action, the time spent on notifications is subtracted, but at most half of the timeout.
+    /// Returns the timeout for the action that begins now. For an urgent action, the time spent on notifications is
+    /// subtracted, but at most half of the timeout.
     /// </summary>
     public TimeSpan Remaining(TimeSpan timeout, Instant now)
     {

@@ -19,7 +19,9 @@ internal sealed partial record ProbesWanted(
 {
     public override Channel Channel => Channel.Repeated;
 
-    /// <summary>Returns what will be unmanaged or under maintenance on the given node, once its log has the command.</summary>
+    /// <summary>
+    /// Returns what will be unmanaged or under maintenance on the given node, once its log has the command.
+    /// </summary>
     public CareChanged CareOn(KnownResources node) => new(
         [.. node.Configuration.Groups.Select(IsManaged)],
         node.Configuration.Properties.MaintenanceMode || Maintenance.Contains(node.Self)) { Maintenance = Maintenance };

@@ -23,7 +23,9 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool _reportedIdle;
     private bool _checksLeftovers;
 
-    /// <summary>How long a starting or restarting node may be without the others before it stops its resources.</summary>
+    /// <summary>
+    /// How long a starting or restarting node may be without the others before it stops its resources.
+    /// </summary>
     public TimeSpan Timeout
     {
         get
@@ -64,7 +66,10 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     private bool IsFenced => resources.Storage == StorageAccess.Cut;
 
-    /// <summary>Whether this node stops its orphans itself. That includes earlier protocol levels, whose coordinator knows no orphans.</summary>
+    /// <summary>
+    /// Whether this node stops its orphans itself. That includes earlier protocol levels, whose coordinator knows no
+    /// orphans.
+    /// </summary>
     private bool StopsOrphans => StopsUnscoped || IsFenced || resources.View is { Level: < FeatureLevel.Definitions };
 
     public void OnQuorumDecided(QuorumDecided decided)

@@ -14,7 +14,10 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
     /// </summary>
     public static bool EndsWithDaemon(bool isLeaving, bool isManaged) => isLeaving && !isManaged;
 
-    /// <summary>Returns the bindings of all arbitrated tickets. A constraint on a group's member also binds the members after it.</summary>
+    /// <summary>
+    /// Returns the bindings of all arbitrated tickets. A constraint on a group's member also binds the members after
+    /// it.
+    /// </summary>
     public static IEnumerable<TicketBinding> Of(ClusterConfiguration cluster) =>
         from each in cluster.Tickets
         where cluster.FindArbitrated(each.Ticket) is not null

@@ -1,7 +1,8 @@
 namespace Ocf.Resources;
 
 /// <summary>
-/// What fencing must at least have cut a lost node off from, before a resource is recovered from that node (paper 4.4.3).
+/// What fencing must at least have cut a lost node off from, before a resource is recovered from that node (paper
+/// 4.4.3).
 /// </summary>
 public enum Requirement
 {

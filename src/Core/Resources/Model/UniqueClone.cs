@@ -10,7 +10,9 @@ namespace Ocf.Resources;
 /// <param name="NodeMax">The most instances on one node (<c>clone-node-max</c>, <c>replicas-per-host</c>).</param>
 public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
 {
-    /// <summary>The maximum number of instances. It is bounded because each instance gets a copy of all the clone's constraints.</summary>
+    /// <summary>
+    /// The maximum number of instances. It is bounded because each instance gets a copy of all the clone's constraints.
+    /// </summary>
     public const int MostInstances = 64;
 
     public string Id => Pattern.Id;

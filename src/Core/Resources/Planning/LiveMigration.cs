@@ -9,7 +9,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class LiveMigration
 {
-    /// <summary>Edits the actions that are due: fills in the peers, and adds or holds back steps as a migration needs.</summary>
+    /// <summary>
+    /// Edits the actions that are due: fills in the peers, and adds or holds back steps as a migration needs.
+    /// </summary>
     public static void Complete(List<PlannedAction> next, in Situation situation, StepsAhead steps)
     {
         // Otherwise a resource that may be arriving somewhere would be overlooked.
@@ -56,7 +58,9 @@ internal static class LiveMigration
         return remains.IsEmpty && steps.NodesAwaiting(AgentAction.MigrateTo, resource).Lowest == step.Node;
     }
 
-    /// <summary>Returns the <c>migrate_to</c> step with its target, or the step that must prepare the target first.</summary>
+    /// <summary>
+    /// Returns the <c>migrate_to</c> step with its target, or the step that must prepare the target first.
+    /// </summary>
     private static PlannedAction Leave(in PlannedAction step, in Situation situation, StepsAhead steps)
     {
         var arrivals = steps.NodesAwaiting(AgentAction.MigrateFrom, step.Resource);

@@ -4,7 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Fits the stops of orphans (resources that run, but are no longer configured) into a plan (paper 4.7). The scheduler knows only what is configured, so the order comes from the <see cref="Dependencies"/> that each orphan had: it stops after those of its dependents that stop too, and before its prerequisites.
+/// Fits the stops of orphans (resources that run, but are no longer configured) into a plan (paper 4.7). The scheduler
+/// knows only what is configured, so the order comes from the <see cref="Dependencies"/> that each orphan had: it stops
+/// after those of its dependents that stop too, and before its prerequisites.
 /// </summary>
 internal sealed class OrphanPlan
 {

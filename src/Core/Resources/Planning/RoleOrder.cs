@@ -45,7 +45,9 @@ internal sealed class RoleOrder(SchedulerModel model, StepsAhead steps, Plan pla
     }
 
     /// <summary>
-    /// Returns the step's wait rank: 0 if it waits for nothing, 2 for a promotion that waits for a stop or restart, and 1 for a step that waits for the choice or the demotion of a primary. If all steps wait, those of the lowest rank go first.
+    /// Returns the step's wait rank: 0 if it waits for nothing, 2 for a promotion that waits for a stop or restart, and
+    /// 1 for a step that waits for the choice or the demotion of a primary. If all steps wait, those of the lowest rank
+    /// go first.
     /// </summary>
     private int RankOf(in PlannedAction step) =>
         FollowsStop(step) || FollowsRestart(step) ? 2

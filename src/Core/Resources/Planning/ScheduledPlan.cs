@@ -28,7 +28,8 @@ internal sealed class ScheduledPlan
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
-    // Related resources, which constraints connect, share an entry at the index of the first of them. This one is true if an action is under way that the schedule does not contain.
+    // Related resources, which constraints connect, share an entry at the index of the first of them. This one is true
+    // if an action is under way that the schedule does not contain.
     private readonly bool[] _isOvertaken;
 
     // Indexed in the same way: how many copies of the related resources have yet to be probed.
@@ -209,7 +210,8 @@ internal sealed class ScheduledPlan
     private void AddNext(bool isWindowed = false)
     {
         var limit = _situation.Configuration.Properties.NodeActionLimit;
-        // The window is the limit plus some spare steps. It grows if the checks below remove as many steps as are spare.
+        // The window is the limit plus some spare steps. It grows if the checks below remove as many steps as are
+        // spare.
         for (long spare = isWindowed ? 4 : int.MaxValue;;)
         {
             _plan.Actions.Clear();
@@ -288,7 +290,9 @@ internal sealed class ScheduledPlan
 
     private void Explain(ResourceGroup group) => _plan.Obstacles[group.Index] = ObstacleOf(group);
 
-    /// <summary>Returns the first reason why the group does not run in full. Obstacles of its members come first.</summary>
+    /// <summary>
+    /// Returns the first reason why the group does not run in full. Obstacles of its members come first.
+    /// </summary>
     private Obstacle ObstacleOf(ResourceGroup group)
     {
         var members = group.Members;

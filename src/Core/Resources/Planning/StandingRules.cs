@@ -39,7 +39,8 @@ internal enum NodeStanding
 }
 
 /// <summary>
-/// Decides the standing of each node, and so when a node outside the view is fenced (paper 4.4.3). The first condition that holds decides. <c>docs/internals/standing.md</c> lists the same conditions as a table.
+/// Decides the standing of each node, and so when a node outside the view is fenced (paper 4.4.3). The first condition
+/// that holds decides. <c>docs/internals/standing.md</c> lists the same conditions as a table.
 /// </summary>
 internal static class StandingRules
 {

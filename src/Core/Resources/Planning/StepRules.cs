@@ -19,7 +19,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
 
     private readonly NodeLoad _load = new();
 
-    // For clones: the nodes admitted in the current batch. Starts are at index 2 * resource, and promotions at the next index.
+    // For clones: the nodes admitted in the current batch. Starts are at index 2 * resource, and promotions at the next
+    // index.
     private NodeSet[]? _admitted;
 
     // The starts of instances of globally unique clones admitted in the current batch.
@@ -50,7 +51,10 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>The lost nodes that hold back a step of any resource that constraints relate to that one.</summary>
     public NodeSet RelatedHeldBackBy(int resource) => _relatedHeldBack[model.Related[resource]];
 
-    /// <summary>Whether the step may be sent. A step that passes is admitted to the batch, and counts against the steps that are checked after it.</summary>
+    /// <summary>
+    /// Whether the step may be sent. A step that passes is admitted to the batch, and counts against the steps that are
+    /// checked after it.
+    /// </summary>
     public bool MayOrder(in PlannedAction step)
     {
         var (resource, node, action) = step;
@@ -165,7 +169,10 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return false;
     }
 
-    /// <summary>Whether one more node may have the role, counting every node that might have it already. If so, the node is admitted. If only lost nodes are in the way, they are recorded as holding the resource back.</summary>
+    /// <summary>
+    /// Whether one more node may have the role, counting every node that might have it already. If so, the node is
+    /// admitted. If only lost nodes are in the way, they are recorded as holding the resource back.
+    /// </summary>
     private bool HasRoom(int resource, NodeId node, int most, NodeSet others, bool isPromotion = false)
     {
         Invariant.That(!others.Overlaps(plan.NotKnownOff)); // Lost nodes are counted separately.

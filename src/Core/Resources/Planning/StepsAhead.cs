@@ -161,7 +161,9 @@ internal sealed class StepsAhead(SchedulerModel model)
         }
     }
 
-    /// <summary>Queues a step whose predecessors are done. A pseudo-action, or a step that is done already, finishes at once.</summary>
+    /// <summary>
+    /// Queues a step whose predecessors are done. A pseudo-action, or a step that is done already, finishes at once.
+    /// </summary>
     private void OnFree(int index)
     {
         if (!IsOpen(_steps[index]))

@@ -16,7 +16,8 @@ internal sealed class CandidateSites
 
     public void Note(Instant now, string site, TicketRequest request)
     {
-        // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it at zero.
+        // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it at
+        // zero.
         if (request.Silence == TimeSpan.Zero) _hiddenUntil = now + request.Reservation;
         else if (request.Stance != TicketStance.Watches)
             _sites[site] = (request.Shortfall, now + request.Silence + request.Silence);

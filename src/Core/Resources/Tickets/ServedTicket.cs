@@ -48,7 +48,10 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
 
     public bool IsUnused(Instant now) => !Record.Term.IsGrant && now >= _reservedUntil;
 
-    /// <summary>Handles a request: ends the quarantine if it is over, adopts a newer term, releases or reserves the ticket, and stores the record if it has changed.</summary>
+    /// <summary>
+    /// Handles a request: ends the quarantine if it is over, adopts a newer term, releases or reserves the ticket, and
+    /// stores the record if it has changed.
+    /// </summary>
     public TicketAnswer Answer(Instant now, string site, TicketRequest request, Effects effects)
     {
         var before = Record;

@@ -22,7 +22,9 @@ internal sealed class SiteLessees(ulong own)
     /// <summary>The lessee that this node puts in its requests; zero if lessees are not in use.</summary>
     public ulong Present => AreUsed ? _present : 0;
 
-    /// <summary>The lessee that this node gave up when the site last shut down (<see cref="EndedLessee"/>); zero for none.</summary>
+    /// <summary>
+    /// The lessee that this node gave up when the site last shut down (<see cref="EndedLessee"/>); zero for none.
+    /// </summary>
     public ulong Predecessor { get; set; }
 
     public bool Contains(ulong lessee) => lessee == _present || _known.Contains(lessee);

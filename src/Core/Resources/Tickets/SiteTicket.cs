@@ -4,7 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>One arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.</summary>
-/// <param name="graceUntil">Until this time, resources that an earlier incarnation started may keep running without a lease.</param>
+/// <param name="graceUntil">
+/// Until this time, resources that an earlier incarnation started may keep running without a lease.
+/// </param>
 /// <param name="lessee">See <see cref="SiteLessees"/>.</param>
 internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil, ulong lessee)
 {

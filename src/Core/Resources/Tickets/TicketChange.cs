@@ -34,7 +34,10 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
 
     public static OrderAnswered Refuse(string why) => new(OperatorOutcome.Refused, why);
 
-    /// <summary>Checks the result of the first round. Returns the answer if the command is refused or has nothing to change, and null if a new term is to be proposed.</summary>
+    /// <summary>
+    /// Checks the result of the first round. Returns the answer if the command is refused or has nothing to change, and
+    /// null if a new term is to be proposed.
+    /// </summary>
     private OrderAnswered? Judge()
     {
         if (client.Answers.Count < client.Ticket.Majority)

@@ -47,7 +47,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>Whether the site has no lease, but still runs resources that an earlier incarnation started.</summary>
     public bool Inherits { get; set; }
 
-    /// <summary>How far this site falls short of running all of the ticket's resources; zero is best. See <see cref="TicketUse"/>.</summary>
+    /// <summary>
+    /// How far this site falls short of running all of the ticket's resources; zero is best. See
+    /// <see cref="TicketUse"/>.
+    /// </summary>
     public int Shortfall { get; set; }
 
     /// <summary>The term in which this node has last completed a release.</summary>
@@ -108,7 +111,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         return Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
     }
 
-    /// <summary>Begins a new term for an operator's grant or revocation. The next round sends it to the arbiters.</summary>
+    /// <summary>
+    /// Begins a new term for an operator's grant or revocation. The next round sends it to the arbiters.
+    /// </summary>
     public TicketTerm Propose(bool isGrant)
     {
         Newest = Newest.AfterCommand(isGrant ? site : "");

@@ -289,7 +289,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         return ticket.TryBegin(request) ? null : "another command for this ticket is under way; try again";
     }
 
-    /// <summary>Runs after each event: polls the arbiters, completes a shutdown of the site, shares and raises what has changed, and sets the timer.</summary>
+    /// <summary>
+    /// Runs after each event: polls the arbiters, completes a shutdown of the site, shares and raises what has changed,
+    /// and sets the timer.
+    /// </summary>
     private void Advance(Effects effects)
     {
         var mayClose = true;

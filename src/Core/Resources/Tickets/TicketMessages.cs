@@ -25,7 +25,9 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
 
     public bool IsGrant => Site != "";
 
-    /// <summary>Whether a handover began this term. Low bits show that a command of release 0.2.0 came after it.</summary>
+    /// <summary>
+    /// Whether a handover began this term. Low bits show that a command of release 0.2.0 came after it.
+    /// </summary>
     public bool IsHandover => Number % CommandStep >= HandoverStep && Number % StreakStep == 0;
 
     /// <summary>The handovers in a row by sites that could not use the ticket.</summary>
@@ -50,7 +52,9 @@ internal enum TicketAction
     Query,
     Acquire,
 
-    /// <summary>The site extends its lease. It uses the answer only if that arrives before the lease has expired.</summary>
+    /// <summary>
+    /// The site extends its lease. It uses the answer only if that arrives before the lease has expired.
+    /// </summary>
     Renew,
 
     /// <summary>No node of the site uses a lease of an earlier term, and none will.</summary>
@@ -76,10 +80,14 @@ internal enum TicketStance
 /// <param name="Reservation">How long the arbiter must refuse the ticket to other sites.</param>
 /// <param name="Newest">The greatest term that the sender knows. The arbiter adopts it.</param>
 /// <param name="Term">The term of the action.</param>
-/// <param name="Lessee">The random id under which the site holds the ticket (<see cref="SiteLessees"/>); zero below protocol level 4.</param>
+/// <param name="Lessee">
+/// The random id under which the site holds the ticket (<see cref="SiteLessees"/>); zero below protocol level 4.
+/// </param>
 /// <param name="Silence">The time without a request after which a lessee is considered to have ended.</param>
 /// <param name="Predecessor">See <see cref="EndedLessee"/>; zero for none.</param>
-/// <param name="Shortfall">How far the site falls short of running the ticket's resources; see <see cref="TicketUse"/>.</param>
+/// <param name="Shortfall">
+/// How far the site falls short of running the ticket's resources; see <see cref="TicketUse"/>.
+/// </param>
 [Wire(42, 0), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRequest(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -167,7 +175,9 @@ internal sealed partial record TicketsShared(
 /// <param name="IsIdle">None of its resources can be active on the sender.</param>
 /// <param name="Lessee">The lessee that the sender uses in its requests to the arbiters.</param>
 /// <param name="Inherits">The sender has just restarted, and has found its resources running.</param>
-/// <param name="HasServed">The ticket's resources have run long enough in this term to end a streak of handovers.</param>
+/// <param name="HasServed">
+/// The ticket's resources have run long enough in this term to end a streak of handovers.
+/// </param>
 /// <param name="Unreached">A bit for each arbiter, in the file's order, that does not answer the sender.</param>
 [Wire]
 internal readonly partial record struct SharedTicket(

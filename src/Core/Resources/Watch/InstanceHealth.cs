@@ -18,7 +18,8 @@ internal sealed class InstanceHealth(Resource resource, int number)
 {
     private const int ChecksInLimit = 4;
 
-    // For each monitor, the plain one first: one bit per recent result, set if it was bad, and why it last reported trouble.
+    // For each monitor, the plain one first: one bit per recent result, set if it was bad, and why it last reported
+    // trouble.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
     private string? _reported;
 

@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Evaluates the conditions of <c>ocf query</c> and <c>ocf wait</c> about nodes from a status snapshot. An answer is
-/// null if the snapshot does not decide it, because scripts act on both "true" and "false". The invariant L10 compares each answer with the actual state.
+/// null if the snapshot does not decide it, because scripts act on both "true" and "false". The invariant L10 compares
+/// each answer with the actual state.
 /// </summary>
 /// <remarks>
 /// This folder evaluates the conditions that scripts query and wait for. <c>ClusterConditions</c> covers nodes, and
@@ -79,7 +80,9 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public bool? IsFenced(NodeId node) => SummaryOf(node) switch
     {
         _ when snapshot.Facts.Fenced.Contains(node) => true,
-        // The node is offline and has been fenced at some time. For a snapshot of an earlier release, that history is the only evidence. A later release would have listed the node as fenced, so the node has left by itself, either before or after that fencing.
+        // The node is offline and has been fenced at some time. For a snapshot of an earlier release, that history is
+        // the only evidence. A later release would have listed the node as fenced, so the node has left by itself,
+        // either before or after that fencing.
         { Condition: NodeCondition.Offline } when Details.View is not null && FencingOf(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.

@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Derives from a dry run what a command would mean for quorum, services, other sites and clients. Each text completes the sentence "the cluster would".</summary>
+/// <summary>
+/// Derives from a dry run what a command would mean for quorum, services, other sites and clients. Each text completes
+/// the sentence "the cluster would".
+/// </summary>
 /// <remarks>
 /// This folder shows the effects of a command before it is given. A client sends a <c>PreviewRequest</c>,
 /// <c>Consequences</c> interprets the dry run, and <c>Previewed</c> is the answer. <c>OrderDatabase</c> requests a

@@ -48,7 +48,10 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     private Resource? ResourceIn(ClusterConfiguration cluster) =>
         cluster.Resources.FirstOrDefault(each => each.IsDatabase && each.Id == Order.Resource);
 
-    /// <summary>Checks the order against the database's record, and returns the verdict with the revision of that record. The verdict is null if this node cannot plan, or the database does not exist.</summary>
+    /// <summary>
+    /// Checks the order against the database's record, and returns the verdict with the revision of that record. The
+    /// verdict is null if this node cannot plan, or the database does not exist.
+    /// </summary>
     private (OrderVerdict? Verdict, ulong Revision) Judge(ClusterConfiguration cluster)
     {
         if (Now is not { } now || ResourceIn(cluster) is not { } resource) return (null, 0);

@@ -52,7 +52,10 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
         }
     }
 
-    /// <summary>Lists the targets of clones, and of groups that lack a ticket. A clone is not expected on nodes that its configuration forbids.</summary>
+    /// <summary>
+    /// Lists the targets of clones, and of groups that lack a ticket. A clone is not expected on nodes that its
+    /// configuration forbids.
+    /// </summary>
     /// <param name="schedule">
     /// Null while there is no schedule; all instances of a clone are then expected to run.
     /// </param>

@@ -8,7 +8,9 @@ namespace Ocf.Resources;
 /// Asks for the detailed status and the other facts needed to judge health. The answers are the parts of a
 /// <see cref="StatusTold"/>, followed by the parts of the <see cref="HealthFacts"/>. All describe the same moment.
 /// </summary>
-/// <param name="Timeout">How long the node waits for other members, at most a minute. Zero means one token timeout.</param>
+/// <param name="Timeout">
+/// How long the node waits for other members, at most a minute. Zero means one token timeout.
+/// </param>
 /// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
 [Wire(7, 16), Since(FeatureLevel.MemberWarnings)]
 internal sealed partial record GetHealthFacts(TimeSpan Timeout, [Max(WireBounds.Id)] string Explain) : HostedRequest

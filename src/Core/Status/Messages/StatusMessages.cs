@@ -9,7 +9,9 @@ namespace Ocf.Resources;
 /// same moment. The client concatenates each list over all parts.
 /// </summary>
 /// <param name="IsDetailed">Asks for the <see cref="StatusDetails"/> too.</param>
-/// <param name="Timeout">How long the node waits for other members, at most a minute. Zero means one token timeout.</param>
+/// <param name="Timeout">
+/// How long the node waits for other members, at most a minute. Zero means one token timeout.
+/// </param>
 /// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
 /// <param name="Only">
 /// If not empty, restricts the answer to the groups, unique clones and bundles with these ids or members. They have no

@@ -11,7 +11,9 @@ namespace Ocf.Resources;
 /// describes each remedy. <c>IRecoveryCheck</c> supplies what only the recovery component knows.
 /// </remarks>
 /// <param name="members">The members of the view, and the remote nodes.</param>
-/// <param name="givenUp">The nodes that a recovery of the cluster has given up (<see cref="Readiness.GivenUp"/>).</param>
+/// <param name="givenUp">
+/// The nodes that a recovery of the cluster has given up (<see cref="Readiness.GivenUp"/>).
+/// </param>
 /// <param name="recoverers">The members that would accept <c>ocf cluster recover</c> now.</param>
 internal sealed class Waits(
     ClusterConfiguration cluster, NodeId self, NodeSet members, NodeSet givenUp, OperatorState decisions,

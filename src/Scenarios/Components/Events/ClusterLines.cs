@@ -53,7 +53,9 @@ internal sealed class ClusterLines(ITruth truth)
             : null;
     }
 
-    /// <summary>Whether two reports of an event are equal. One may lack the name of a publisher that has been removed.</summary>
+    /// <summary>
+    /// Whether two reports of an event are equal. One may lack the name of a publisher that has been removed.
+    /// </summary>
     private bool AreSame(EventTold one, EventTold other) => one == other
         || ((one with { Node = "" } == other || other with { Node = "" } == one)
             && RemovedPublisherExemption.Excuses(truth, one.Node + other.Node));

@@ -156,7 +156,9 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     /// <summary>A member whose quorum state differs from the expected one.</summary>
     /// <param name="Nodes">The nodes of the view that have members of the group.</param>
-    /// <param name="OpenRule">The group's rule, if it allows either answer and all members were told "no"; else null.</param>
+    /// <param name="OpenRule">
+    /// The group's rule, if it allows either answer and all members were told "no"; else null.
+    /// </param>
     private sealed record Difference(Member Member, View View, NodeSet Nodes, bool? Due, GroupQuorumRule? OpenRule)
     {
         /// <summary>Since when the view has had no fault; null while a fault may explain the difference.</summary>

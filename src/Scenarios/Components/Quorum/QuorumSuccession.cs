@@ -113,7 +113,10 @@ internal sealed class QuorumSuccession(ITruth truth)
             : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
     }
 
-    /// <summary>Whether a rule of this file gives quorum to the view at that index. A lead is positive for a majority of the votes, and zero for a tie.</summary>
+    /// <summary>
+    /// Whether a rule of this file gives quorum to the view at that index. A lead is positive for a majority of the
+    /// votes, and zero for a tie.
+    /// </summary>
     private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)
     {
         var view = _views[place];

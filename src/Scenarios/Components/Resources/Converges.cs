@@ -134,10 +134,12 @@ internal sealed class Converges(ITruth truth) : IChecker
         string? Find(Resource member)
         {
             var orphaned = truth.OrphanedOn(member.Index) & left;
-            if (!orphaned.IsEmpty) return $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}";
+            if (!orphaned.IsEmpty)
+                return $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}";
             if (!truth.IsWanted(group.Index)) return null;
             var outdated = truth.OutdatedOn(member.Index) & left;
-            if (!outdated.IsEmpty) return $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}";
+            if (!outdated.IsEmpty)
+                return $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}";
             if (!member.Started && truth.ActiveOn(member.Index).Overlaps(left))
                 return $"{member.Id} runs, although its target-role is Stopped";
             if (group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(left))

@@ -56,7 +56,9 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         return null;
     }
 
-    /// <summary>Whether the node lacks its storage, or has lost or may lose its quorum for a legitimate reason.</summary>
+    /// <summary>
+    /// Whether the node lacks its storage, or has lost or may lose its quorum for a legitimate reason.
+    /// </summary>
     private bool HasReasonToStopAll(NodeId node, bool hasLostQuorum, NodeSet healthy, NodeSet lagging)
     {
         if (!truth.HasStorage(node)) return true;
@@ -81,7 +83,8 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
         {
             var node = known.Starting[i].Node;
             var isRoundTrip = _trips.EndsOne(resource.Index, node, resource.MaxActive);
-            if (isRoundTrip) return $"{resource.Id} has moved from {truth.Cluster.NameOf(node)} and back for one change";
+            if (isRoundTrip)
+                return $"{resource.Id} has moved from {truth.Cluster.NameOf(node)} and back for one change";
         }
         return null;
     }

@@ -28,7 +28,9 @@ internal static class ResourceFacts
         OfCopies("finished", "how many of its procedures have ended well", each => each.Finished),
     ];
 
-    /// <summary>Creates a fact that counts something about a PostgreSQL resource. It has no value for other resources.</summary>
+    /// <summary>
+    /// Creates a fact that counts something about a PostgreSQL resource. It has no value for other resources.
+    /// </summary>
     private static Fact OfCopies(string name, string meaning, Func<IDatabaseTruth, int> count)
     {
         return Fact.OfResources(name, $"{name}(db): {meaning} (ocf:ocf:postgresql)", Count);

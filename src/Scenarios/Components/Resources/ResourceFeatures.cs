@@ -100,7 +100,9 @@ internal static class ResourceFeatures
         },
     ];
 
-    /// <summary>Returns the ids of the resources that have a primary: promotable clones and PostgreSQL databases.</summary>
+    /// <summary>
+    /// Returns the ids of the resources that have a primary: promotable clones and PostgreSQL databases.
+    /// </summary>
     private static string[] Switchable(Draft draft) =>
     [
         .. PromotableClones(draft),

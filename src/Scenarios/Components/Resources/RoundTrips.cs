@@ -4,7 +4,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Detects a resource that moves away from a node and back again after a single change in the cluster.
-/// The exemption <c>weighed-placement</c> excuses a stop after a change, because no checker can predict which node gets the best total score. But a single change alters the scores only once, so it justifies one move. A move back interrupts the service a second time for nothing.
+/// The exemption <c>weighed-placement</c> excuses a stop after a change, because no checker can predict which node gets
+/// the best total score. But a single change alters the scores only once, so it justifies one move. A move back
+/// interrupts the service a second time for nothing.
 /// </summary>
 internal sealed class RoundTrips(Settling settling)
 {
@@ -27,7 +29,11 @@ internal sealed class RoundTrips(Settling settling)
         _stops.Add((resource, node, at));
     }
 
-    /// <summary>Returns whether starting the resource on the node completes a needless round trip. That is so if only one change is recent, the resource has been stopped more often since that change than one move needs, and one of those stops was on this node.</summary>
+    /// <summary>
+    /// Returns whether starting the resource on the node completes a needless round trip. That is so if only one change
+    /// is recent, the resource has been stopped more often since that change than one move needs, and one of those
+    /// stops was on this node.
+    /// </summary>
     /// <param name="instances">How many instances the resource may have. One move may stop each of them once.</param>
     public bool EndsOne(int resource, NodeId node, int instances)
     {

@@ -3,7 +3,8 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A change whose client has stopped retrying. The client then reads the entries, and reports the result to the checkers with this record as the sender of the <c>ProgramTalked</c> event.
+/// A change whose client has stopped retrying. The client then reads the entries, and reports the result to the
+/// checkers with this record as the sender of the <c>ProgramTalked</c> event.
 /// </summary>
 /// <param name="Key">
 /// The key of an entry that only this change writes, and that counts how often it took effect.

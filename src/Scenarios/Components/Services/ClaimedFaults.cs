@@ -4,7 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Decides whether the architecture claims to survive the faults injected since the cluster was last fully healthy. It claims to survive faults of nodes if the other nodes have quorum, and a single network fault that leaves a quorum. Either may be combined with slow disks.
+/// Decides whether the architecture claims to survive the faults injected since the cluster was last fully healthy. It
+/// claims to survive faults of nodes if the other nodes have quorum, and a single network fault that leaves a quorum.
+/// Either may be combined with slow disks.
 /// </summary>
 internal sealed class ClaimedFaults(IServiceTruth truth)
 {
@@ -27,7 +29,9 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
     /// <summary>The longest disk write time that any fault has set.</summary>
     public TimeSpan SyncTime { get; private set; }
 
-    /// <summary>Records new faults, and forgets them once the cluster is ready again. Call it about once a second.</summary>
+    /// <summary>
+    /// Records new faults, and forgets them once the cluster is ready again. Call it about once a second.
+    /// </summary>
     public void Update()
     {
         for (; _seen < truth.InjectedFaults.Count; _seen++)

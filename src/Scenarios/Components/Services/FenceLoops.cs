@@ -49,7 +49,9 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
         return null;
     }
 
-    /// <summary>Resets the counts of a node that has had a new fault. A fault of another machine lowers its count by one.</summary>
+    /// <summary>
+    /// Resets the counts of a node that has had a new fault. A fault of another machine lowers its count by one.
+    /// </summary>
     private void ForgetByFaults()
     {
         foreach (var node in truth.Cluster.AllNodes)
@@ -62,7 +64,9 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
         _machineFaultAt = truth.LastMachineFaultAt;
     }
 
-    /// <summary>Records whether the fencing of a node was confirmed, and counts an unconfirmed one when the node is restored.</summary>
+    /// <summary>
+    /// Records whether the fencing of a node was confirmed, and counts an unconfirmed one when the node is restored.
+    /// </summary>
     private void Follow(FencingEntry entry)
     {
         var node = entry.Target;

@@ -95,7 +95,9 @@ internal sealed class ServedDuringFaults(IServiceTruth truth) : IPeriodicChecker
         return service.Parts.All(part => !runnable.Admitting(part.Group).IsEmpty);
     });
 
-    /// <summary>Returns whether the survivors could take the next step towards running the service, and no exemption applies.</summary>
+    /// <summary>
+    /// Returns whether the survivors could take the next step towards running the service, and no exemption applies.
+    /// </summary>
     private bool IsDemanded(ClientService service, NodeSet survivors)
     {
         var rules = RulesOn(survivors);

@@ -77,7 +77,10 @@ internal static class AimedFeatures
                 Aim(draft, steps, from, "38s");
     }
 
-    /// <summary>Returns the seconds at which an operator begins a procedure, if that is early enough for the last fault, 20 seconds later, to begin before second 38.</summary>
+    /// <summary>
+    /// Returns the seconds at which an operator begins a procedure, if that is early enough for the last fault, 20
+    /// seconds later, to begin before second 38.
+    /// </summary>
     private static IEnumerable<int> Procedures(Draft draft) =>
         from step in draft.File.ItemsOf("steps").OfType<YamlMapping>()
         where (step.Find("remove-node") ?? step.Find("rotate-key")) is not null

@@ -18,7 +18,9 @@ internal static class ChaosFeatures
         End("a core returns", oneIn: 1, "heal-core"),
     ];
 
-    /// <summary>Creates a feature that sets the <c>then</c> option of the chaos step, which decides the faults that remain.</summary>
+    /// <summary>
+    /// Creates a feature that sets the <c>then</c> option of the chaos step, which decides the faults that remain.
+    /// </summary>
     private static Feature End(string name, int oneIn, string then) =>
         new(name, oneIn, draft => draft.SuggestToChaos("then", then))
         {

@@ -24,7 +24,10 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
             .FirstOrDefault();
     }
 
-    /// <summary>Reports two sites that use the ticket at once, unless all uses at one of them are covered, which means that an exemption excuses them. The home site is the scenario's own cluster, and the rivals are the other sites.</summary>
+    /// <summary>
+    /// Reports two sites that use the ticket at once, unless all uses at one of them are covered, which means that an
+    /// exemption excuses them. The home site is the scenario's own cluster, and the rivals are the other sites.
+    /// </summary>
     private string? Judge(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth sites)
     {
         var here = _uses.At(home, ticket);

@@ -48,7 +48,10 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
         return healthy == view.Nodes;
     }
 
-    /// <summary>Checks one ticket. The home site, <c>exact</c>, is the scenario's own cluster, and the rivals are the other sites.</summary>
+    /// <summary>
+    /// Checks one ticket. The home site, <c>exact</c>, is the scenario's own cluster, and the rivals are the other
+    /// sites.
+    /// </summary>
     private string? Judge(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact)
     {
         var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id).ToList();
@@ -75,7 +78,9 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
         return $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
     }
 
-    /// <summary>Reports a holder that keeps the ticket although it cannot run a resource that another site could run.</summary>
+    /// <summary>
+    /// Reports a holder that keeps the ticket although it cannot run a resource that another site could run.
+    /// </summary>
     /// <param name="other">The site that could acquire the ticket; null if it is only a simplified model.</param>
     private string? JudgeHolder(ArbitratedTicket ticket, IServiceTruth holder, string name, IServiceTruth? other)
     {

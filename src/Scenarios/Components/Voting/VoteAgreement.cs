@@ -13,7 +13,8 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
 {
     private readonly IProgramTruth _truth = truth;
 
-    // Each result as the first client received it, with the number of the result before it. The key includes the group, because the loss of a node can start admissions with the same number in several groups.
+    // Each result as the first client received it, with the number of the result before it. The key includes the group,
+    // because the loss of a node can start admissions with the same number in several groups.
     private readonly Dictionary<(string Group, ulong Number), (VoteDecided Result, ulong Before)> _results = [];
     private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];

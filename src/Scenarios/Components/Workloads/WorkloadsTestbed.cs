@@ -23,7 +23,9 @@ public static class WorkloadsTestbed
         Workloads = [WorkloadKind.KvRegister],
     };
 
-    /// <summary>Returns the outages to compare with a limit. One that has not ended counts as <c>OpenOutage.Duration</c>.</summary>
+    /// <summary>
+    /// Returns the outages to compare with a limit. One that has not ended counts as <c>OpenOutage.Duration</c>.
+    /// </summary>
     private static IReadOnlyList<long> OutagesForLimits(IClientTimes clients) =>
         clients.IsOutageOpen ? [.. clients.Outages().SkipLast(1), OpenOutage.Duration] : clients.Outages();
 

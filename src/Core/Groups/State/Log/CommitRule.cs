@@ -30,7 +30,8 @@ internal sealed class CommitRule(Authority authority)
 
     /// <summary>Whether one of these members has everything that was committed in earlier views.</summary>
     /// <param name="behind">
-    /// The members that have reported, but may lack committed entries. They do not matter if all nodes have reported, because no other log exists then.
+    /// The members that have reported, but may lack committed entries. They do not matter if all nodes have reported,
+    /// because no other log exists then.
     /// </param>
     public bool IsReadQuorum(NodeSet asked, NodeSet behind, View view)
     {

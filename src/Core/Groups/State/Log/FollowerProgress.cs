@@ -27,7 +27,10 @@ internal sealed class FollowerProgress
     /// </summary>
     public ulong LastOwn { get; set; }
 
-    /// <summary>The last round that the follower was asked to confirm. The leader starts a round for each linearizable read, to check that it still leads.</summary>
+    /// <summary>
+    /// The last round that the follower was asked to confirm. The leader starts a round for each linearizable read, to
+    /// check that it still leads.
+    /// </summary>
     public ulong SentRound { get; set; }
 
     /// <summary>The last round that the follower has confirmed.</summary>

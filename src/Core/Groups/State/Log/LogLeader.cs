@@ -240,7 +240,10 @@ internal sealed class LogLeader
         _isBatchDue = true;
     }
 
-    /// <summary>Advances the commit index to the last entry of this view, up to the position, that a write quorum holds. Returns whether the index has advanced.</summary>
+    /// <summary>
+    /// Advances the commit index to the last entry of this view, up to the position, that a write quorum holds. Returns
+    /// whether the index has advanced.
+    /// </summary>
     private bool TryCommit(ulong position)
     {
         Invariant.That(position <= LastIndex, position, LastIndex);

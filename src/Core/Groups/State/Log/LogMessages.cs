@@ -9,7 +9,9 @@ namespace Ocf.Groups;
 /// </summary>
 /// <param name="Applied">The last point that the member knows to be committed.</param>
 /// <param name="IsBehind">Whether the member may lack committed entries.</param>
-/// <param name="ForgotBefore">The term in which the member came back with an empty disk; zero if none is recorded.</param>
+/// <param name="ForgotBefore">
+/// The term in which the member came back with an empty disk; zero if none is recorded.
+/// </param>
 [Wire(10, 0), Since(2), ReleasedAt(2)]
 public sealed partial record LogReport(
     ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind, [Since(3)] ulong ForgotBefore = 0) : Message
@@ -170,7 +172,9 @@ internal sealed record PatienceOver(ulong Number) : Alarm;
 /// <summary>The timer for sending a replaced state to the next batch of watches.</summary>
 internal sealed record WatchesDue : Alarm;
 
-/// <summary>The timer for taking a snapshot, <see cref="ReplicatedLog.SnapshotDelay"/> after the log became long.</summary>
+/// <summary>
+/// The timer for taking a snapshot, <see cref="ReplicatedLog.SnapshotDelay"/> after the log became long.
+/// </summary>
 internal sealed record SnapshotDue : Alarm;
 
 /// <summary>

@@ -4,7 +4,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The key of an entry that a client has set or removed. The value is left out, because it may be a secret.</summary>
+/// <summary>
+/// The key of an entry that a client has set or removed. The value is left out, because it may be a secret.
+/// </summary>
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved)
 {
@@ -82,7 +84,9 @@ internal sealed class AuditTrail
 
     public int Bytes => _administrative.Bytes + _others.Bytes;
 
-    /// <summary>The exclusive or of the hashes of all records, which is part of <see cref="StateMachine.Digest"/>.</summary>
+    /// <summary>
+    /// The exclusive or of the hashes of all records, which is part of <see cref="StateMachine.Digest"/>.
+    /// </summary>
     public ulong Digest { get; private set; }
 
     public IReadOnlyList<AuditRecord> After(ulong number) =>

@@ -36,14 +36,16 @@ internal static class CommandJudge
             if (canWait && isFull) return StateOutcome.Full;
         }
 
-        // Protocol level 2 uses only the estimate of the added bytes, so it refuses even to replace a value when the state is full.
+        // Protocol level 2 uses only the estimate of the added bytes, so it refuses even to replace a value when the
+        // state is full.
         var fits = added == 0 || added <= editor.Room || command.IsDecision
             || (machine.Level >= FeatureLevel.StateReserves && machine.Room.Fits(PredictChanges(machine, command)));
         return fits ? StateOutcome.Done : StateOutcome.Full;
     }
 
     /// <summary>
-    /// Predicts the effect of a command on space. For each key that the command names, returns the current entry and the largest entry that the command can leave.
+    /// Predicts the effect of a command on space. For each key that the command names, returns the current entry and
+    /// the largest entry that the command can leave.
     /// </summary>
     public static List<(StateEntry? Before, StateEntry? After)> PredictChanges(
         StateMachine machine, StateCommand command)

@@ -24,7 +24,9 @@ internal sealed partial record HoldPermit(
 
     public override ClientAccess Needs => ClientAccess.Use;
 
-    /// <summary>The key of this request's place in the queue: the semaphore, followed by the ID in hexadecimal.</summary>
+    /// <summary>
+    /// The key of this request's place in the queue: the semaphore, followed by the ID in hexadecimal.
+    /// </summary>
     public string Key => $"{Prefix}{Semaphore}#" + Id.ToString("x16", CultureInfo.InvariantCulture);
 
     public bool IsSound => Semaphore != "" && Limit is > 0 and <= MaxLine;

@@ -32,7 +32,9 @@ public sealed partial record StateCommand(
     /// <summary>Changes nothing.</summary>
     public static StateCommand Nothing { get; } = new(Conditions: [], Actions: []);
 
-    /// <summary>Whether this is an operator's command, which <see cref="DecisionEntries"/> reports before its commit.</summary>
+    /// <summary>
+    /// Whether this is an operator's command, which <see cref="DecisionEntries"/> reports before its commit.
+    /// </summary>
     internal bool IsDecision => Actions.Count > 0 && ClusterEntry.IsDecision(Actions[0].Key);
 
     public static StateCommand Of(params StateAction[] actions) => new(Conditions: [], actions);

@@ -34,7 +34,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly List<AuditRecord> _audited = [];
     private readonly List<AuditRecord> _forgotten = [];
 
-    // The last applied request of each node, by node index. The array can grow, because the state may know nodes that this node's configuration lacks.
+    // The last applied request of each node, by node index. The array can grow, because the state may know nodes that
+    // this node's configuration lacks.
     private ProgramCall[] _callers = new ProgramCall[8];
 
     // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
@@ -156,7 +157,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         return command.Once != "" && _results.TryGetValue(command.Once, out var known) ? known : null;
     }
 
-    /// <summary>Applies the next log entry. A retry changes nothing, and gets the result of the first attempt.</summary>
+    /// <summary>
+    /// Applies the next log entry. A retry changes nothing, and gets the result of the first attempt.
+    /// </summary>
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term, entry.At, At);

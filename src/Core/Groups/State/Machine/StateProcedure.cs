@@ -37,7 +37,9 @@ public abstract class StateProcedure
     /// <summary>The reserve for one of its entries; null if the entry takes shared room.</summary>
     internal virtual StateReserve? ReserveOf(string key) => null;
 
-    /// <summary>Whether the group with this key has quorum, for <see cref="StateCommand.QuorumOf"/>. Must change nothing.</summary>
+    /// <summary>
+    /// Whether the group with this key has quorum, for <see cref="StateCommand.QuorumOf"/>. Must change nothing.
+    /// </summary>
     internal virtual bool HasQuorum(StateEditor state, string key) => false;
 
     /// <summary>

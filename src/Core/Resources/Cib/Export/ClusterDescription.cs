@@ -128,7 +128,10 @@ public static class ClusterDescription
         TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.TimeoutOf(name).Get(resource);
     }
 
-    /// <summary>Returns a monitor's interval in milliseconds. The scheduler tells monitors apart by their interval, so that of the promoted role is one second longer.</summary>
+    /// <summary>
+    /// Returns a monitor's interval in milliseconds. The scheduler tells monitors apart by their interval, so that of
+    /// the promoted role is one second longer.
+    /// </summary>
     internal static long IntervalOf(Resource resource, bool isPromoted) =>
         resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond + (isPromoted ? 1000 : 0);
 

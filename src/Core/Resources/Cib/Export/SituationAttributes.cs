@@ -19,7 +19,10 @@ internal static class SituationAttributes
     /// <summary>The number that encodes an absent node or score.</summary>
     public const long None = long.MinValue;
 
-    /// <summary>The cluster-wide fields, in the order in which they are written. Each has a function that encodes the field as a number, and one that puts the decoded number into a situation.</summary>
+    /// <summary>
+    /// The cluster-wide fields, in the order in which they are written. Each has a function that encodes the field as a
+    /// number, and one that puts the decoded number into a situation.
+    /// </summary>
     public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
         (it => Of(it.Members), (it, bits) => ClusterDescription.Idle(it.Configuration, NodesOf(it, bits))),

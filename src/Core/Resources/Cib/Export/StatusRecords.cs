@@ -18,7 +18,8 @@ internal static class StatusRecords
     // The call numbers only put the operations of a history in order.
     private static readonly OperationRecord Start = Done("start", call: 2);
     private static readonly OperationRecord Promote = Done("promote", call: 3);
-    private static readonly OperationRecord Failure = Done("monitor", call: 4, GenericError) with { IntervalMs = 10_000 };
+    private static readonly OperationRecord Failure =
+        Done("monitor", call: 4, GenericError) with { IntervalMs = 10_000 };
 
     public static NodeRecord Of(PlanningInput input, ResourceTable table, NodeId node, bool isLost)
     {
@@ -79,7 +80,10 @@ internal static class StatusRecords
             select Done("migrate_from", call: 3) with { MigrateSource = cluster.NameOf(other) };
     }
 
-    /// <summary>Gives a final failed monitor the configured interval, or appends a successful monitor to the history of a running resource.</summary>
+    /// <summary>
+    /// Gives a final failed monitor the configured interval, or appends a successful monitor to the history of a
+    /// running resource.
+    /// </summary>
     private static OperationRecord[] WithMonitor(OperationRecord[] history, Resource resource, ResourceState state)
     {
         var last = history[^1];

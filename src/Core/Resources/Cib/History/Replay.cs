@@ -271,7 +271,10 @@ internal sealed class Replay
         };
     }
 
-    /// <summary>Whether this failure of a connection resets its remote node by default. A failed start or probe does not, and a failed stop does only with fencing.</summary>
+    /// <summary>
+    /// Whether this failure of a connection resets its remote node by default. A failed start or probe does not, and a
+    /// failed stop does only with fencing.
+    /// </summary>
     private bool ResetsRemoteNode(OperationRecord operation, bool canFence)
     {
         if (_instance is not { RemoteNode: not null, IsManaged: true }) return false;

@@ -35,7 +35,8 @@ internal static class AgentScopes
     /// (a-node-remembers-that-a-silent-agent-unfences).
     /// </summary>
     /// <param name="isReported">
-    /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's meta-data, or the node would restart in a loop.
+    /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's
+    /// meta-data, or the node would restart in a loop.
     /// </param>
     public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isReported) =>
         isReported || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown))

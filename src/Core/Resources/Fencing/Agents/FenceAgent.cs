@@ -108,7 +108,9 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             yield return new(name, mapped ?? node);
     }
 
-    /// <summary>Returns the step that fences a node: the device's off action, or its own reboot where that is needed.</summary>
+    /// <summary>
+    /// Returns the step that fences a node: the device's off action, or its own reboot where that is needed.
+    /// </summary>
     /// <param name="sharesLevel">See <see cref="PowerCall.SharesLevel"/>.</param>
     public FenceStep OffStep(bool sharesLevel)
     {

@@ -138,13 +138,18 @@ public sealed class FenceParameters(FencingDevice device)
 
     private bool Opens(string word) => Opening.Contains(Plain(word)) || IsCustom(word, "on");
 
-    /// <summary>Whether a word is a non-standard action that the device has configured for the given standard action.</summary>
+    /// <summary>
+    /// Whether a word is a non-standard action that the device has configured for the given standard action.
+    /// </summary>
     private bool IsCustom(string word, string action) => !Queries.Concat(Cutting).Concat(Opening).Contains(Plain(word))
         && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Plain(each.Value) == Plain(word));
 
     private static bool IsEarlyExit(string name) => Plain(name) is "help" or "version";
 
-    /// <summary>Whether an agent reads the option as one line. An overlong line is accepted only if it could not set an action when it is split.</summary>
+    /// <summary>
+    /// Whether an agent reads the option as one line. An overlong line is accepted only if it could not set an action
+    /// when it is split.
+    /// </summary>
     private static bool IsOneLine(string name, string value) =>
         !value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029")
         && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLine

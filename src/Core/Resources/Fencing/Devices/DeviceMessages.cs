@@ -35,7 +35,8 @@ public sealed partial record DeviceTested(
     [Since(FeatureLevel.PlugChecks), Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Asked) : ClientAnswer;
 
 /// <summary>
-/// Asks another member to check the sender's plug during a test of a fence device. A management board may be out of reach for the node that it belongs to, and only another node would ever use that plug.
+/// Asks another member to check the sender's plug during a test of a fence device. A management board may be out of
+/// reach for the node that it belongs to, and only another node would ever use that plug.
 /// </summary>
 [Wire(17, 1), Since(FeatureLevel.PlugChecks)]
 internal sealed partial record PlugCheckRequest(long Id, [Max(WireBounds.Id)] string Device) : Message

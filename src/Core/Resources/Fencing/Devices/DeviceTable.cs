@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Keeps the result of each member's last check of each fence device. A member "doubts" a device if that check found a problem.</summary>
+/// <summary>
+/// Keeps the result of each member's last check of each fence device. A member "doubts" a device if that check found a
+/// problem.
+/// </summary>
 internal sealed class DeviceTable(ClusterConfiguration configuration)
 {
     public static readonly FindingKind Unreliable = new(

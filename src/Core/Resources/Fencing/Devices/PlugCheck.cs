@@ -65,7 +65,8 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     /// <param name="asked">The number of plugs that were checked.</param>
     public static string Describe(IReadOnlyList<PlugProblem> problems, int asked, ClusterConfiguration configuration)
     {
-        // A text that begins by reporting a node as off is withdrawn when that node is lost, so the other problems come first.
+        // A text that begins by reporting a node as off is withdrawn when that node is lost, so the other problems come
+        // first.
         var texts =
             from problem in problems
             orderby problem.IsReportedOff

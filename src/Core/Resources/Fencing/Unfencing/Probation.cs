@@ -37,7 +37,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private Connectivity? _connectivity;
     private QuorumDecided? _decided;
 
-    // The peers to which this node recently had bad links, and those with which it lost contact, with the time of the last observation.
+    // The peers to which this node recently had bad links, and those with which it lost contact, with the time of the
+    // last observation.
     private (NodeSet Peers, Instant At) _bad;
     private (NodeSet Peers, Instant At) _lost;
 
@@ -213,7 +214,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
     }
 
-    /// <summary>Ends the probation once the node has been healthy long enough, is back anyway, or the window has passed.</summary>
+    /// <summary>
+    /// Ends the probation once the node has been healthy long enough, is back anyway, or the window has passed.
+    /// </summary>
     private void Serve(Instant now, StorageAccess storage, Effects effects)
     {
         var isBack = _decided is { Quorate: true } && storage == StorageAccess.Open;

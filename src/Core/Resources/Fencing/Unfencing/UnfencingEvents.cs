@@ -48,7 +48,9 @@ public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 /// <summary>The timeout for this node to join a quorum before it unfences itself.</summary>
 internal sealed record JoinOverdue : Alarm;
 
-/// <summary>The timer for calling a device again. It is ignored unless <c>Call</c> is still the last call to that device.</summary>
+/// <summary>
+/// The timer for calling a device again. It is ignored unless <c>Call</c> is still the last call to that device.
+/// </summary>
 public sealed record AccessDue(long Call) : Alarm;
 
 /// <summary>The sender has received the <see cref="StorageRestart"/> of that incarnation.</summary>

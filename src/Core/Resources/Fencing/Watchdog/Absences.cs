@@ -109,7 +109,9 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         }
     }
 
-    /// <summary>Records that this node has written the poison pill for an incarnation, on the disk that the target reads.</summary>
+    /// <summary>
+    /// Records that this node has written the poison pill for an incarnation, on the disk that the target reads.
+    /// </summary>
     public void OnPillWritten(NodeId node, ulong incarnation, Effects effects)
     {
         if (Of(node) is not { PillAge: null } absence || incarnation < absence.Incarnation) return;
@@ -193,7 +195,9 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         /// <summary>The age of the node's poison pill; null until one is known to be written.</summary>
         public TimeSpan? PillAge { get; set; }
 
-        /// <summary>Converts a duration measured now into a lower bound as of the start of the current period.</summary>
+        /// <summary>
+        /// Converts a duration measured now into a lower bound as of the start of the current period.
+        /// </summary>
         public TimeSpan AtStartOfPeriod(TimeSpan now) => now - WatchdogTimes.Of(Device).Period;
 
         public void NotePill(TimeSpan age)

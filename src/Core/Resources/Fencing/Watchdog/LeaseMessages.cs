@@ -69,7 +69,9 @@ internal sealed record LeaseRepeatDue(ulong Number) : Alarm;
 
 /// <summary>What a member has counted for a lost node. Sent in each view, and after writing a poison pill.</summary>
 /// <param name="WithoutLease">The sender has granted the node no lease for at least this time.</param>
-/// <param name="HasPill">A poison pill for the node's newest known incarnation is on the disk that the node reads.</param>
+/// <param name="HasPill">
+/// A poison pill for the node's newest known incarnation is on the disk that the node reads.
+/// </param>
 /// <param name="PillAge">A lower bound for the age of that pill.</param>
 [Wire(5, 5), Since(3)]
 public sealed partial record AbsenceReport(

@@ -10,7 +10,10 @@ namespace Ocf.Resources;
 /// (a-daemon-that-keeps-restarting-does-not-outlive-its-pill).
 /// </summary>
 /// <remarks>
-/// The device is driven by power calls, whose actions describe the effect on the node. <c>KeepOn</c> opens and feeds the watchdog, <c>Off</c> resets the node, and <c>On</c> stops the watchdog, so that the node stays on. The outcome <c>On</c> means that a feed or a stop has succeeded. The first successful feed is reported to the fencing component and stored, so that the next incarnation in this boot knows that it inherits a running watchdog.
+/// The device is driven by power calls, whose actions describe the effect on the node. <c>KeepOn</c> opens and feeds
+/// the watchdog, <c>Off</c> resets the node, and <c>On</c> stops the watchdog, so that the node stays on. The outcome
+/// <c>On</c> means that a feed or a stop has succeeded. The first successful feed is reported to the fencing component
+/// and stored, so that the next incarnation in this boot knows that it inherits a running watchdog.
 /// </remarks>
 /// <param name="device">Null if the configuration has no watchdog; an earlier configuration may have had one.</param>
 internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
@@ -24,7 +27,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     // The settings that were reported as armed. Null before any report, and the default value after a reported failure.
     private WatchdogTerms? _reported;
 
-    // While fencing is disarmed: why the watchdog may still run (null once it has stopped), and whether a stop is pending.
+    // While fencing is disarmed: why the watchdog may still run (null once it has stopped), and whether a stop is
+    // pending.
     private string? _whyNotStopped = "the node has had no quorum since its daemon started";
     private bool _isStopping;
 
@@ -81,7 +85,10 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         Ask(PowerAction.Off, effects);
     }
 
-    /// <summary>Resets the node. An inherited watchdog is left to expire instead of being opened, because opening feeds it, and each restart of the daemon would do so again.</summary>
+    /// <summary>
+    /// Resets the node. An inherited watchdog is left to expire instead of being opened, because opening feeds it, and
+    /// each restart of the daemon would do so again.
+    /// </summary>
     public void LetExpire(Effects effects)
     {
         Invariant.That(device is not null);
@@ -131,7 +138,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 
     public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
 
-    /// <summary>Handles the reply to the last call. It reports whether the watchdog is armed, and stores that it is.</summary>
+    /// <summary>
+    /// Handles the reply to the last call. It reports whether the watchdog is armed, and stores that it is.
+    /// </summary>
     /// <param name="level">The cluster's protocol level.</param>
     /// <returns>True if the watchdog has been fed.</returns>
     public bool OnReply(Instant now, PowerReply reply, int level, Effects effects)

@@ -62,13 +62,15 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     private SelfFencingChanged? _lastReported;
     private ulong _incarnation;
 
-    // The current lease request: its number, the nodes that have granted it, whether it has led to a feed, and whether the device was open when it was sent.
+    // The current lease request: its number, the nodes that have granted it, whether it has led to a feed, and whether
+    // the device was open when it was sent.
     private ulong _number;
     private NodeSet _granted;
     private bool _isFed;
     private bool _wasOpen;
 
-    // Whether this node has begun to request leases: since its first quorum, or since startup if a watchdog with a poison pill still runs.
+    // Whether this node has begun to request leases: since its first quorum, or since startup if a watchdog with a
+    // poison pill still runs.
     private bool _isArmed;
     private bool _isHeld;
     private bool _hasLeft;
@@ -206,7 +208,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
     private void OnDeparting(Departing departing, Effects effects)
     {
         _hasLeft = true;
-        // A node without a configured watchdog may detach even if no majority knows of it, so an inherited one keeps running.
+        // A node without a configured watchdog may detach even if no majority knows of it, so an inherited one keeps
+        // running.
         var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdog is null);
         if (!keepsRunning) _device.Stop(effects);
     }
@@ -218,7 +221,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
         AskForSpare(effects);
     }
 
-    /// <summary>Handles a read of the poison-pill slot: feeds the watchdog if no pill applies, and resets the node if one does.</summary>
+    /// <summary>
+    /// Handles a read of the poison-pill slot: feeds the watchdog if no pill applies, and resets the node if one does.
+    /// </summary>
     private void OnPillReply(PowerReply reply, Effects effects)
     {
         if (_pill is null) return;

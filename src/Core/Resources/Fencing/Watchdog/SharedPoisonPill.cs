@@ -10,7 +10,10 @@ namespace Ocf.Resources;
 /// newest incarnation of this node that must end. A machine that has been reset since then has already obeyed the pill,
 /// so a pill never needs to be cleared.
 /// </summary>
-/// <remarks>In a reply, <c>Life</c> is the incarnation that the pill names, <c>Reader</c> is the incarnation that has registered on the disk, and the outcome <c>On</c> means that the read succeeded.</remarks>
+/// <remarks>
+/// In a reply, <c>Life</c> is the incarnation that the pill names, <c>Reader</c> is the incarnation that has registered
+/// on the disk, and the outcome <c>On</c> means that the read succeeded.
+/// </remarks>
 internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 {
     private ulong _incarnation;
@@ -20,7 +23,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     private ulong _firstOfBoot;
     private long _call;
 
-    // Whether the disk is known to be the one to which the others would write a pill. Only then may a read feed the watchdog.
+    // Whether the disk is known to be the one to which the others would write a pill. Only then may a read feed the
+    // watchdog.
     private bool _isTrusted;
     private bool _hasChanged;
 
@@ -44,7 +48,9 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// <summary>Why the disk cannot be read; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
-    /// <param name="hasChanged">The running watchdog was armed with a different timeout or disk than is configured now.</param>
+    /// <param name="hasChanged">
+    /// The running watchdog was armed with a different timeout or disk than is configured now.
+    /// </param>
     public void OnStarted(Started started, bool hasChanged)
     {
         Invariant.That(_incarnation == 0 && started.Incarnation > 0);

@@ -23,7 +23,10 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// <summary>The time after the last feed at which the watchdog resets the node.</summary>
     public TimeSpan Fires => Wait / 4;
 
-    /// <summary>The time after a feed at which a <see cref="SpareLease"/> is used: half a period before the watchdog fires. A driver counts whole seconds, and at least one.</summary>
+    /// <summary>
+    /// The time after a feed at which a <see cref="SpareLease"/> is used: half a period before the watchdog fires. A
+    /// driver counts whole seconds, and at least one.
+    /// </summary>
     internal TimeSpan LastMoment =>
         TimeSpan.FromSeconds(Math.Max(1, Fires.Ticks / TimeSpan.TicksPerSecond)) - Period / 2;
 

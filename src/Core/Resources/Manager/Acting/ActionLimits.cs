@@ -113,7 +113,9 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         Invariant.That(CountOf(node.Index, urgency) >= 0);
     }
 
-    /// <summary>Whether the node already runs as many actions of this agent class as <c>at-once</c> allows. Zero means no limit.</summary>
+    /// <summary>
+    /// Whether the node already runs as many actions of this agent class as <c>at-once</c> allows. Zero means no limit.
+    /// </summary>
     private bool IsClassBusy(int resource, NodeId node)
     {
         var resources = configuration.Resources;

@@ -3,7 +3,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>The single timer on which the head of a view, the member to which the others report, resends its unanswered requests.</summary>
+/// <summary>
+/// The single timer on which the head of a view, the member to which the others report, resends its unanswered
+/// requests.
+/// </summary>
 internal sealed class AskAgain(ManagerView view)
 {
     private ViewId _armedFor;

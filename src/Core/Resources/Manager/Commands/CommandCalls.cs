@@ -24,7 +24,9 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         var node = order.Node == "" ? view.Self : cluster.FindNode(order.Node);
         var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
         var isKnown = CommandSubjects.Accepts(kind, order.Subject, cluster);
-        // An id that is no subject itself may name a unique clone or a bundle. That makes no batch if the command has an idempotency key (Once), which cannot cover several commands, or is a move, since no node can run all instances.
+        // An id that is no subject itself may name a unique clone or a bundle. That makes no batch if the command has
+        // an idempotency key (Once), which cannot cover several commands, or is a move, since no node can run all
+        // instances.
         var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move && !kind.IsSwitchover;
         var instances = new Queue<string>(isBatch ? CommandSubjects.InstancesOf(kind, order.Subject, cluster) : []);
         var notFound = node is null ? $"there is no node '{order.Node}'"

@@ -28,8 +28,8 @@ internal static class CommandSubjects
         if (cluster.InstancesOf(id) is [var first, ..])
             return $"'{id}' has several instances; name one, such as '{first.Id}'";
         var index = cluster.FindGroupWith(id);
-        if (index < 0)
-            return $"there is no {(kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group")} '{id}'";
+        var expected = kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group";
+        if (index < 0) return $"there is no {expected} '{id}'";
         var group = cluster.Groups[index];
         return kind.Subject == OperatorSubject.Resource
             ? $"'{kind.Word}' takes no group; name a member, such as '{group.Members[0].Id}'"

@@ -24,7 +24,10 @@ internal sealed class Countdowns
     private Instant _now;
     private long _date;
 
-    /// <summary>Updates the countdowns. A lifetime's <c>Left</c> is its recorded remaining time in seconds, and <c>Until</c> is its recorded end as a date. A known countdown is never extended.</summary>
+    /// <summary>
+    /// Updates the countdowns. A lifetime's <c>Left</c> is its recorded remaining time in seconds, and <c>Until</c> is
+    /// its recorded end as a date. A known countdown is never extended.
+    /// </summary>
     public void Follow(IReadOnlyList<Lifetime> lifetimes, Instant now, long date)
     {
         var known = _ends;

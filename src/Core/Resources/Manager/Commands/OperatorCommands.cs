@@ -227,7 +227,10 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         effects.After(view.Configuration.Timing.Token, new ForwardAgainDue());
     }
 
-    /// <summary>Sends a command, or asks for the outcome of a committed move. Ends a command that the cluster's protocol level cannot carry. <c>Once</c> is the command's idempotency key.</summary>
+    /// <summary>
+    /// Sends a command, or asks for the outcome of a committed move. Ends a command that the cluster's protocol level
+    /// cannot carry. <c>Once</c> is the command's idempotency key.
+    /// </summary>
     private void Forward(WaitingCommand waiting, Effects effects)
     {
         if (waiting.IsLeave) ForwardLeave(waiting, effects);
@@ -352,7 +355,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
         public bool AwaitsSettling => IsKept && !IsLeave && !IsChecked;
 
-        /// <summary>The newest idempotency key that the cluster had accepted when this command was first sent.</summary>
+        /// <summary>
+        /// The newest idempotency key that the cluster had accepted when this command was first sent.
+        /// </summary>
         public string? KeyBefore { get; set; }
 
         public bool WasSoAlready { get; set; }

@@ -50,7 +50,9 @@ internal sealed class OperatorDecisions
 
     public Countdowns Countdowns { get; } = new();
 
-    /// <summary>Whether some group has a move that is not yet confirmed or withdrawn (<see cref="GroupOverride.Moving"/>).</summary>
+    /// <summary>
+    /// Whether some group has a move that is not yet confirmed or withdrawn (<see cref="GroupOverride.Moving"/>).
+    /// </summary>
     public bool HasOpenMoves { get; private set; }
 
     /// <summary>By group: whether it should run, according to the configuration or an operator's command.</summary>
@@ -252,7 +254,9 @@ internal sealed class OperatorDecisions
         return decides;
     }
 
-    /// <summary>Whether a remaining time is due to be recorded, and the state is committed. Queries the log if necessary.</summary>
+    /// <summary>
+    /// Whether a remaining time is due to be recorded, and the state is committed. Queries the log if necessary.
+    /// </summary>
     private bool TryConfirmForRecord(Effects effects) =>
         State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects);
 

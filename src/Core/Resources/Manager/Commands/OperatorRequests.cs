@@ -46,7 +46,9 @@ internal sealed class OperatorRequests(
     public void ForgetDeleted() =>
         _unconfirmed.RemoveAll(each => !each.Asked.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
 
-    /// <summary>Whether this node is leaving and has stopped everything, so that a peer may already consider it off.</summary>
+    /// <summary>
+    /// Whether this node is leaving and has stopped everything, so that a peer may already consider it off.
+    /// </summary>
     private bool MayCountAsOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
         .All(each => reports.Table.In(each.Index, ResourceState.Stopped).Contains(view.Self));
 
@@ -113,7 +115,8 @@ internal sealed class OperatorRequests(
 
         Invariant.That(!isDecision || request.Once == "" || decisions.HasAccepted(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return isDecision;
-        // The members that must report that they have applied the command. A repetition waits for the same members as the original.
+        // The members that must report that they have applied the command. A repetition waits for the same members as
+        // the original.
 
         var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
         {

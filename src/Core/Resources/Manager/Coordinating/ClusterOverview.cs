@@ -70,7 +70,10 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         if (IsGathering && !view.IsOutdated) OnWanted(effects);
     }
 
-    /// <summary>Requests fresh reports from the members. <c>ClusterPictureTaken</c> is raised once all have arrived, or at once if there is nothing to request.</summary>
+    /// <summary>
+    /// Requests fresh reports from the members. <c>ClusterPictureTaken</c> is raised once all have arrived, or at once
+    /// if there is nothing to request.
+    /// </summary>
     public void OnWanted(Effects effects)
     {
         if (view.Current is null || view.IsHead)
@@ -143,7 +146,9 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         return places.IsEmpty || places.Contains(wanted) ? "" : Plan.Why.WhyNotMoved(group, places.Lowest, wanted);
     }
 
-    /// <summary>Returns the reasons for and against running the group on each node; empty if the situation is unknown.</summary>
+    /// <summary>
+    /// Returns the reasons for and against running the group on each node; empty if the situation is unknown.
+    /// </summary>
     public IReadOnlyList<PlaceVerdict> WeighPlaces(ResourceGroup group) =>
         Now is { } now ? [.. Explanations.Of(now).Places(group).Select(NameRemoval)] : [];
 

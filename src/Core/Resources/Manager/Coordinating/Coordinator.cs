@@ -165,7 +165,10 @@ internal sealed class Coordinator
         _askAgain.Arm(effects);
     }
 
-    /// <summary>Resets the state for a new view and sends this node's report. The head of the view also requests the reports of all members.</summary>
+    /// <summary>
+    /// Resets the state for a new view and sends this node's report. The head of the view also requests the reports of
+    /// all members.
+    /// </summary>
     public void Begin(View view, Effects effects)
     {
         Invariant.That(view.Id == _view.Current?.Id);
@@ -443,7 +446,9 @@ internal sealed class Coordinator
     };
 
     /// <summary>
-    /// Returns the known-off nodes that the plan may rely on. Only a quorum knows whether a node has run again since it was off, so a partition that acts without one trusts no fact from before its own start (see the scenario <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
+    /// Returns the known-off nodes that the plan may rely on. Only a quorum knows whether a node has run again since it
+    /// was off, so a partition that acts without one trusts no fact from before its own start (see the scenario
+    /// <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
     /// </summary>
     private NodeSet TrustedOff(MemberReports reports) => _view is { IsQuorate: true, Decided.Quorate: false }
         ? Standings.Off & (reports.Seen | _offWithQuorum)

@@ -19,7 +19,10 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
     // Whether the coordinator has asked this node to leave because the quorum is about to end.
     private bool _leavesWithQuorum;
 
-    /// <summary>Whether a node with a lower number, which is stopping the cluster, waits for this node to leave. Of two nodes that both stop the cluster, the one with the lower number leaves last.</summary>
+    /// <summary>
+    /// Whether a node with a lower number, which is stopping the cluster, waits for this node to leave. Of two nodes
+    /// that both stop the cluster, the one with the lower number leaves last.
+    /// </summary>
     public bool IsAwaitedByLowerNode { get; private set; }
 
     public void OnRequest(NodeId from, OperatorRequest request, Effects effects)
@@ -131,7 +134,9 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         coordinator.Departure.Begin(effects);
     }
 
-    /// <summary>Whether the daemon restarts after a forced leave: yes, unless a leave without a restart is already under way.</summary>
+    /// <summary>
+    /// Whether the daemon restarts after a forced leave: yes, unless a leave without a restart is already under way.
+    /// </summary>
     private bool ShouldRestart() =>
         coordinator.Departure.Restarts || !(_asksClients || coordinator.Departure.IsLeaving);
 

@@ -123,7 +123,9 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         }
     }
 
-    /// <summary>Writes the permit for a forced promotion of the node into the database's record. A null node revokes the permit.</summary>
+    /// <summary>
+    /// Writes the permit for a forced promotion of the node into the database's record. A null node revokes the permit.
+    /// </summary>
     private void Permit(string resource, DatabaseState state, NodeId? node, Effects effects)
     {
         _replaced[resource] = (view.Id, state.Revision);

@@ -20,7 +20,8 @@ internal sealed class RemovalForecast(ClusterOverview snapshot, OperatorDecision
     public void Advance(Effects effects)
     {
         if (_open.Count == 0 || snapshot.Now is not { } now) return;
-        // While the replicated state is disputed, starts are held back, and no other node would seem to run anything (see the scenario a-removal-right-after-a-boot-is-not-refused).
+        // While the replicated state is disputed, starts are held back, and no other node would seem to run anything
+        // (see the scenario a-removal-right-after-a-boot-is-not-refused).
         if (now.Currency == StateCurrency.Disputed) return;
         var groups = now.Configuration.Groups;
         foreach (var question in _open.Where(each => now.Members.Contains(each.Node)))
@@ -30,13 +31,19 @@ internal sealed class RemovalForecast(ClusterOverview snapshot, OperatorDecision
         _open.Clear();
     }
 
-    /// <summary>Whether the group waits for an action, and has either not yet stopped on the node or not yet started in full elsewhere.</summary>
+    /// <summary>
+    /// Whether the group waits for an action, and has either not yet stopped on the node or not yet started in full
+    /// elsewhere.
+    /// </summary>
     private bool IsMoving(ResourceGroup group, NodeId node, in Situation now) =>
         snapshot.ObstacleOf(group).Kind == ObstacleKind.WaitsForAction
         && (now.Table[node, group.Members[0].Index].State != ResourceState.Stopped
             || now.HomesOf(group).IsEmpty || now.Table.RunningOn(group.Members[^1].Index).IsEmpty);
 
-    /// <summary>Compares dry runs with and without the node, to find what blocks the removal and which resources would stop running.</summary>
+    /// <summary>
+    /// Compares dry runs with and without the node, to find what blocks the removal and which resources would stop
+    /// running.
+    /// </summary>
     private RemovalForeseen Foresee(RemovalConsidered question, in Situation now)
     {
         var leave = DryRun.OfCommand(now, decisions.State, OperatorAction.Leave, question.Node, [""]);

@@ -55,12 +55,17 @@ internal sealed class ConfigurationForesight(
         || !VoteChange.IsBetween(_present, next)
         || !QuorumForecast.IsLostByChange(_present, next, now.Quorum.Rules, now.Members);
 
-    /// <summary>The resources that the change deletes, last first. None in maintenance mode, where nothing is stopped.</summary>
+    /// <summary>
+    /// The resources that the change deletes, last first. None in maintenance mode, where nothing is stopped.
+    /// </summary>
     private IEnumerable<Resource> Deleted => _present.Properties.MaintenanceMode
         ? []
         : _present.Resources.Reverse().ExceptBy(next.Resources.Select(PreviousIndexOf), each => each.Index);
 
-    /// <summary>Returns the stops and demotions of the resources that depend on deleted ones (<see cref="OrphanRules.UsersToEnd"/>), and marks them as done in the situation's table.</summary>
+    /// <summary>
+    /// Returns the stops and demotions of the resources that depend on deleted ones
+    /// (<see cref="OrphanRules.UsersToEnd"/>), and marks them as done in the situation's table.
+    /// </summary>
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
     {
         var table = Foresight.Settled(settled);

@@ -344,7 +344,8 @@ internal sealed class DatabaseOrderCheck(
 
     private static string Changes(ServerPlace from, ServerPlace to) =>
         string.Join(
-            ' ', to.Parameters.Except(from.Parameters).Select(each => each[..Math.Min(each.Length, MaxParameterLength)]));
+            ' ',
+            to.Parameters.Except(from.Parameters).Select(each => each[..Math.Min(each.Length, MaxParameterLength)]));
 
     private static string Span(long microseconds) => (microseconds / 1_000_000) switch
     {

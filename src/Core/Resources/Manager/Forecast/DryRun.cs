@@ -199,7 +199,9 @@ internal sealed class DryRun : IForecastLog
         _forecast.Leave(Restarted + node);
     }
 
-    /// <summary>Runs the forecast to its end: watchdog resets, resource actions, the leaves of locked nodes, and detaches.</summary>
+    /// <summary>
+    /// Runs the forecast to its end: watchdog resets, resource actions, the leaves of locked nodes, and detaches.
+    /// </summary>
     private DryRun Play()
     {
         if (!KeepsQuorum && WithWatchdogs(After.Members - After.Leaving) is { IsEmpty: false } reset)

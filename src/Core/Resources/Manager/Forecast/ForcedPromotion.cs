@@ -124,7 +124,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
 
     private NodeSet Lacking(NodeSet present) => Succession.Missing(State, copies.Nodes, present);
 
-    /// <summary>Whether the node's copy is complete, or no running copy has any data, so that an empty one is as good as any.</summary>
+    /// <summary>
+    /// Whether the node's copy is complete, or no running copy has any data, so that an empty one is as good as any.
+    /// </summary>
     private bool HasData(NodeId node) => copies.CopyOn(node).Data == CopyData.Whole
         || State.ReportsOf(copies.Present).All(each => each.Copy.Data == CopyData.None);
 

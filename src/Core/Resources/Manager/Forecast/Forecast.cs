@@ -190,7 +190,9 @@ internal sealed class Forecast(Situation initial)
             StopAlone(node, $"the ticket {ticket} expires", isUrgent: true, [new(bound.Index, isPromotedOnly)]);
     }
 
-    /// <summary>Stops the resources that need a ticket on a leaving node that will not renew the ticket's lease.</summary>
+    /// <summary>
+    /// Stops the resources that need a ticket on a leaving node that will not renew the ticket's lease.
+    /// </summary>
     private void StopLeasedBeforeDetach()
     {
         foreach (var (ticket, bound, isPromotedOnly) in _now.Leaving.IsEmpty ? [] : TicketBinding.Of(_configuration))
@@ -207,7 +209,9 @@ internal sealed class Forecast(Situation initial)
         _now.IsManaged[SchedulerModel.Of(_configuration).GroupOf(resource).Index]
         && !_now.Maintenance.Contains(node) && !_configuration.Properties.MaintenanceMode;
 
-    /// <summary>Simulates the stops and demotions that a node performs without a coordinator, in their stop order.</summary>
+    /// <summary>
+    /// Simulates the stops and demotions that a node performs without a coordinator, in their stop order.
+    /// </summary>
     private void StopAlone(NodeId node, string reason, bool isUrgent, StopStep[] due)
     {
         while (true)

@@ -120,7 +120,9 @@ internal sealed class NodeLoss(
         return scores;
     }
 
-    /// <summary>Returns a fence device that awaits its first check, if every working level of the node has one; otherwise null.</summary>
+    /// <summary>
+    /// Returns a fence device that awaits its first check, if every working level of the node has one; otherwise null.
+    /// </summary>
     private string? UncheckedDevice()
     {
         var awaited = readiness.WorkingLevels(node, now.Members)

@@ -119,7 +119,8 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     private static DatabaseState Following(DatabaseState state, NodeId primary)
     {
         if (state.Serving is not { } previous) return state;
-        var asStandby = previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } };
+        var asStandby =
+            previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } };
         var otherAwaited = state.Record.Rule.Awaited.Where(copy => copy.Node != primary);
         return state.With(asStandby) with
         {

@@ -65,7 +65,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <inheritdoc cref="Nodes.Departing.AwaitsSpace"/>
     public bool AwaitsSpace { get; set; }
 
-    /// <summary>Whether the node is probing to find out if it must detach, or waits for the members to store its detach.</summary>
+    /// <summary>
+    /// Whether the node is probing to find out if it must detach, or waits for the members to store its detach.
+    /// </summary>
     public bool IsDetaching => _awaitsProbes || (_leavesResources && !IsDetached);
 
     /// <summary>

@@ -120,7 +120,8 @@ internal sealed class DepartureGrants(
         var awaited = reports.Detaching & rest;
         if (MustWaitForReturn(node, rest, effects) is { } mustWait) return mustWait;
 
-        // Drained members go together. Otherwise the first ones could be back before the last have gone, and would have to leave again for their watchdogs (scenario a-restart-of-most-watchdog-nodes-ends).
+        // Drained members go together. Otherwise the first ones could be back before the last have gone, and would have
+        // to leave again for their watchdogs (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
         if (_handover.HoldsBack(staying, staying - reports.Leaving - _warned, effects)) return true;
         if (view.Decided is { Quorate: true } && !view.Quorum.WouldWin(view.Configuration, staying))
@@ -152,7 +153,9 @@ internal sealed class DepartureGrants(
         bool Wins(NodeSet nodes) => view.Quorum.WouldWin(view.Configuration, nodes);
     }
 
-    /// <summary>Records that the nodes are awaited, and starts the timeout. Returns false if there are none, or they are stuck.</summary>
+    /// <summary>
+    /// Records that the nodes are awaited, and starts the timeout. Returns false if there are none, or they are stuck.
+    /// </summary>
     private bool Await(NodeSet awaited, Effects effects)
     {
         if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;

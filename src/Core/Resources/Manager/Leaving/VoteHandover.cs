@@ -4,7 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Holds leaving members back, in one view, until the staying members have the deciding vote (paper 4.2.4). Otherwise the staying members would lose their quorum when the tie-breaking node leaves, or if a witness fails just then (scenario <c>a-planned-reboot-of-the-tie-breaker-stops-no-service</c>).
+/// Holds leaving members back, in one view, until the staying members have the deciding vote (paper 4.2.4). Otherwise
+/// the staying members would lose their quorum when the tie-breaking node leaves, or if a witness fails just then
+/// (scenario <c>a-planned-reboot-of-the-tie-breaker-stops-no-service</c>).
 /// </summary>
 internal sealed class VoteHandover(ManagerView view)
 {

@@ -78,7 +78,8 @@ internal sealed partial record ProcedureSummary(
 /// <param name="Percent">The progress of a rewind or a new copy.</param>
 /// <param name="Fault">What its agent has failed to do; may be empty.</param>
 /// <param name="IsIncomplete">
-/// A part of its data is inaccessible. This is a flag and not a <c>CopyPhase</c>, because earlier clients would not know a new phase.
+/// A part of its data is inaccessible. This is a flag and not a <c>CopyPhase</c>, because earlier clients would not
+/// know a new phase.
 /// </param>
 /// <param name="Job">
 /// The current job. The jobs after <see cref="CopyJob.Copy"/> have no <c>CopyPhase</c>, for the same reason.

@@ -14,7 +14,10 @@ public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 /// <param name="Changes">How often the configuration had changed in this incarnation when the timer was set.</param>
 public sealed record DateDue(long Changes) : DatedAlarm;
 
-/// <summary>The timer after which a move or ban may have expired. <c>Epoch</c> and <c>Change</c> identify the version of the operator state.</summary>
+/// <summary>
+/// The timer after which a move or ban may have expired. <c>Epoch</c> and <c>Change</c> identify the version of the
+/// operator state.
+/// </summary>
 public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
 
 /// <summary>
@@ -46,7 +49,8 @@ public sealed record CommandOverdue(long Id) : Alarm;
 public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 
 /// <summary>
-/// The timer after which a node has shown signs of degradation, or has been free of them, for long enough. It is stale if the signs have changed since it was set.
+/// The timer after which a node has shown signs of degradation, or has been free of them, for long enough. It is stale
+/// if the signs have changed since it was set.
 /// </summary>
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;
 

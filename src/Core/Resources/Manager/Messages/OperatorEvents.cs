@@ -88,7 +88,10 @@ public enum OperatorOutcome
     /// <summary>It may have been done, or may yet be.</summary>
     Unknown,
 
-    /// <summary>Nothing was done, because a member runs an earlier release without idempotency keys. Repeat the command without a key.</summary>
+    /// <summary>
+    /// Nothing was done, because a member runs an earlier release without idempotency keys. Repeat the command without
+    /// a key.
+    /// </summary>
     TakesNoKey,
 }
 
@@ -117,7 +120,9 @@ public sealed record LeftCluster : Departing;
 /// <summary>These members are about to be removed, and count as on standby until the next such event.</summary>
 internal sealed record NodesDraining(NodeSet Nodes) : Event;
 
-/// <summary>Requests a forecast of what would follow if the member left for its removal. Answered by <c>RemovalForeseen</c>.</summary>
+/// <summary>
+/// Requests a forecast of what would follow if the member left for its removal. Answered by <c>RemovalForeseen</c>.
+/// </summary>
 /// <param name="IsDraining">Its resources are on their way to other nodes already.</param>
 internal sealed record RemovalConsidered(NodeId Node, bool IsDraining) : Event;
 

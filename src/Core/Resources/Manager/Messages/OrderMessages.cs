@@ -64,7 +64,8 @@ public sealed partial record OrderGiven(
 /// <summary>The outcome of a client's command.</summary>
 /// <param name="Why">A human-readable reason, if the command was not done.</param>
 /// <param name="WasSoAlready">
-/// The command is done, and is known to have changed nothing (NO_OP in SA Forum's cluster membership service). False if that is not certain.
+/// The command is done, and is known to have changed nothing (NO_OP in SA Forum's cluster membership service). False if
+/// that is not certain.
 /// </param>
 /// <param name="IsNotFound">It is refused because it names a node or subject that does not exist.</param>
 /// <param name="IsWithdrawn">A move was tried before it was refused, so the group may have restarted.</param>

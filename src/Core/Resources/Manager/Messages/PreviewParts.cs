@@ -36,7 +36,9 @@ public sealed partial record PreviewStep(
 /// <summary>What a command would mean beyond its steps.</summary>
 /// <param name="Kind">One of quorum, outage, fencing, site, clients, data and node.</param>
 /// <param name="Text">A phrase for the operator that completes the sentence "the cluster would".</param>
-/// <param name="IsHarmful">The consequence is known to interrupt a service or a client, so <c>ocf</c> asks or warns first.</param>
+/// <param name="IsHarmful">
+/// The consequence is known to interrupt a service or a client, so <c>ocf</c> asks or warns first.
+/// </param>
 [Wire]
 public sealed partial record Consequence([Max(20)] string Kind, [Max(1000)] string Text, bool IsHarmful)
 {

@@ -28,7 +28,9 @@ internal enum Inheritance
     Placement,
 }
 
-/// <summary>States that the id <c>To</c> inherits operator commands from the id <c>From</c>. <c>Of</c> selects which ones.</summary>
+/// <summary>
+/// States that the id <c>To</c> inherits operator commands from the id <c>From</c>. <c>Of</c> selects which ones.
+/// </summary>
 [Wire, Since(FeatureLevel.Renames)]
 internal readonly partial record struct Heir(
     [Max(WireBounds.Id)] string From, [Max(WireBounds.Id)] string To, Inheritance Of);

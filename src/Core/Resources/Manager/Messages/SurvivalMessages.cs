@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Asks whether the cluster would survive the next failure. There is one answer for each node of the view, remote nodes included. The coordinator computes the answers, and caches them until the cluster changes.
+/// Asks whether the cluster would survive the next failure. There is one answer for each node of the view, remote nodes
+/// included. The coordinator computes the answers, and caches them until the cluster changes.
 /// </summary>
 /// <param name="Timeout">
 /// After this time, what has not been computed is reported as unknown: at most a minute, and a token if zero.

@@ -102,7 +102,8 @@ internal sealed class Confinement(ManagerView view)
             active |= doubtful - table.In(member.Index, ResourceState.Unknown);
         }
 
-        // A member becomes confined once all resources of other zones are stopped on it, and stays so until one is seen active there. An unknown state changes nothing.
+        // A member becomes confined once all resources of other zones are stopped on it, and stays so until one is seen
+        // active there. An unknown state changes nothing.
         var nodes = (_nodes - active) | (view.Members - unproved);
         var receivers = (nodes == _nodes ? _behind : view.Members) - view.Self;
         _nodes = nodes;

@@ -49,7 +49,9 @@ internal sealed class DatabaseCopies(
             : null;
 
     /// <summary>
-    /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data; otherwise null. The change of parameters may have been under way when another operator cancelled the upgrade (scenario <c>a-late-change-of-version-is-undone</c>).
+    /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data; otherwise
+    /// null. The change of parameters may have been under way when another operator cancelled the upgrade (scenario
+    /// <c>a-late-change-of-version-is-undone</c>).
     /// </summary>
     public ServerPlace? Stranded => state.Record switch
     {

@@ -16,7 +16,9 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)
 {
-    // The hash of the last vote configuration in which this node was the only member. Its view keeps those votes until an added node joins, and planning must go on meanwhile (scenario a-single-node-recovers-resources-while-its-new-peer-is-away).
+    // The hash of the last vote configuration in which this node was the only member. Its view keeps those votes until
+    // an added node joins, and planning must go on meanwhile (scenario
+    // a-single-node-recovers-resources-while-its-new-peer-is-away).
     private ulong? _soleVotes;
 
     /// <summary>The hash of the configuration.</summary>
@@ -68,13 +70,16 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Current = decided.View;
         Standings.OnView(Current);
         if (isNew) Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
-        // A view can be outdated from its start: once all members use the same votes, an administrator may change them again.
+        // A view can be outdated from its start: once all members use the same votes, an administrator may change them
+        // again.
         if (isNew) IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
         IsQuorate = Authority.MayManage(decided.Quorate, configuration);
         return isNew;
     }
 
-    /// <summary>Updates the quorum forecast from a new electorate or witness contact. Returns true if it has changed.</summary>
+    /// <summary>
+    /// Updates the quorum forecast from a new electorate or witness contact. Returns true if it has changed.
+    /// </summary>
     public bool TryUpdateQuorum(Event @event)
     {
         var before = Quorum;

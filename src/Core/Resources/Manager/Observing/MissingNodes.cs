@@ -162,7 +162,11 @@ internal sealed class MissingNodes(ManagerView view)
         }
     }
 
-    /// <summary>Exempts nodes that were off, and have been in no quorate view since. After a withdrawn proposal, fencing no longer knows that they are off, and would power off a removed node (scenario <c>a-node-that-joins-again-holds-up-its-removal</c>).</summary>
+    /// <summary>
+    /// Exempts nodes that were off, and have been in no quorate view since. After a withdrawn proposal, fencing no
+    /// longer knows that they are off, and would power off a removed node (scenario
+    /// <c>a-node-that-joins-again-holds-up-its-removal</c>).
+    /// </summary>
     private void OnDismissed(NodesDismissed dismissed)
     {
         _dismissed = dismissed.Nodes;
@@ -183,7 +187,9 @@ internal sealed class MissingNodes(ManagerView view)
             var bad = _contacts.BadLinksOf(member, heard + view.Self, heard + view.Self);
             if (bad.IsEmpty) continue;
 
-            // A link may lose so much that it counts as silent rather than lossy, so also count the nodes that do not hear this member. Ignore those that hear no member at all (scenario a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
+            // A link may lose so much that it counts as silent rather than lossy, so also count the nodes that do not
+            // hear this member. Ignore those that hear no member at all (scenario
+            // a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
             bad |= _contacts.DeafTo(NodeSet.Of(member), heard - member) - _contacts.DeafTo(view.Members, heard);
             if (bad.Count > 1 && 2 * bad.Count > heard.Count) return true;
         }

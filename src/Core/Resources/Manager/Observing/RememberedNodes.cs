@@ -14,7 +14,9 @@ internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, 
 /// (a-lost-node-stays-seen-when-the-other-daemons-restart).
 /// </summary>
 /// <remarks>
-/// A reboot forgets the members of the last view. The operator accepts that risk by turning startup fencing off: after a power failure of the whole cluster an absent node counts as off (scenario <c>without-startup-fencing-an-absent-node-delays-nothing</c>).
+/// A reboot forgets the members of the last view. The operator accepts that risk by turning startup fencing off: after
+/// a power failure of the whole cluster an absent node counts as off (scenario
+/// <c>without-startup-fencing-an-absent-node-delays-nothing</c>).
 /// </remarks>
 internal sealed class RememberedNodes(ManagerView view)
 {

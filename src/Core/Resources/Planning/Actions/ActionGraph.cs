@@ -156,7 +156,9 @@ internal sealed class ActionGraph(int capacity)
 
     private static string Name(ClusterAction action) => $"{action.Instance?.Id ?? action.Node?.Name} {action.Task}";
 
-    /// <summary>Returns the other resource to blame: that of the triggering step, or else that step's own cause.</summary>
+    /// <summary>
+    /// Returns the other resource to blame: that of the triggering step, or else that step's own cause.
+    /// </summary>
     private static Instance? Owner(ClusterAction because, ClusterAction action) =>
         because.Instance is { } other && other != action.Instance ? other : because.Cause;
 }

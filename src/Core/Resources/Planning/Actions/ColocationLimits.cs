@@ -48,7 +48,9 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         return isNew;
     }
 
-    /// <summary>Whether the colocation is enforced. A <c>Quirk</c> imitates Pacemaker, which enforces only some.</summary>
+    /// <summary>
+    /// Whether the colocation is enforced. A <c>Quirk</c> imitates Pacemaker, which enforces only some.
+    /// </summary>
     private bool IsKept(Colocation colocation, Instance dependent) => !state.Has(Quirk.CyclesBreakColocation)
         || (colocation.Score > 0 && (IsBehindUnmanaged(dependent)
             || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));

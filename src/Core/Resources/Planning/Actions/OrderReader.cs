@@ -2,7 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Links the steps of different resources, as constraints, groups and clones demand. As in Pacemaker's order constraints, <c>first</c> is the resource that acts first, <c>then</c> is the one that follows, and a task is the name of an action.</summary>
+/// <summary>
+/// Links the steps of different resources, as constraints, groups and clones demand. As in Pacemaker's order
+/// constraints, <c>first</c> is the resource that acts first, <c>then</c> is the one that follows, and a task is the
+/// name of an action.
+/// </summary>
 internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTable steps)
 {
     private const Link Mandatory = Link.RequiresThen | Link.NeedsFirst;
@@ -86,7 +90,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         }
     }
 
-    /// <summary>Links two different resources by a constraint, and also in reverse if the constraint is symmetrical.</summary>
+    /// <summary>
+    /// Links two different resources by a constraint, and also in reverse if the constraint is symmetrical.
+    /// </summary>
     public void Add(OrderConstraint constraint, Instance first, string firstTask, Instance then, string thenTask)
     {
         Invariant.That(first != then);
@@ -124,7 +130,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
 
     private void Order(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
-        // A bundle's first child is the clone of its containers, and its last child is the resource inside. A bundle starts with its containers, and counts as started once the resource inside has, unless that is disabled.
+        // A bundle's first child is the clone of its containers, and its last child is the resource inside. A bundle
+        // starts with its containers, and counts as started once the resource inside has, unless that is disabled.
         if (first is { Kind: ResourceKind.Bundle, Children: [.., var inner] })
         {
             var meansContainers = firstTask == "stop"
@@ -159,7 +166,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             return;
         }
 
-        // One running instance is enough for what follows, or as many as clone-min demands. The gate is a pseudo-action that is possible only if that many are.
+        // One running instance is enough for what follows, or as many as clone-min demands. The gate is a pseudo-action
+        // that is possible only if that many are.
         var least = state.Has(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
         var gate = graph.Add("running", first, node: null, isRequired: false, least: Math.Max(1, least));
         var toGate = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
@@ -240,7 +248,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                     ClusterAction.Connect(earlier, later, link);
     }
 
-    /// <summary>Links each step of the first resource for its task to each step of the second resource for its task.</summary>
+    /// <summary>
+    /// Links each step of the first resource for its task to each step of the second resource for its task.
+    /// </summary>
     /// <param name="holdsOtherNodes">Whether an impossible step also forbids those that follow on other nodes.</param>
     private void Pair(
         Instance first, string firstTask, Instance then, string thenTask, Link link, bool holdsOtherNodes = true)

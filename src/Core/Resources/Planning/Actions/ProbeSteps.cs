@@ -23,7 +23,10 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         }
     }
 
-    /// <summary>Whether the node is a guest that is about to move or to be recovered. It comes back with nothing inside, so it needs no probes.</summary>
+    /// <summary>
+    /// Whether the node is a guest that is about to move or to be recovered. It comes back with nothing inside, so it
+    /// needs no probes.
+    /// </summary>
     private static bool IsGuestAboutToRestart(Node node)
     {
         if (node.Connection is not { Container: { RunningOn: [var host, ..] } container } connection) return false;

@@ -27,7 +27,10 @@ internal sealed class ResourceSteps(Instance instance)
     /// <summary>Whether the agent is to reload changed parameters.</summary>
     public bool Reloads { get; set; }
 
-    /// <summary>The node on which the resource counts for orders between instances on the same node: its target, or else where it runs.</summary>
+    /// <summary>
+    /// The node on which the resource counts for orders between instances on the same node: its target, or else where
+    /// it runs.
+    /// </summary>
     public Node? Node => Instance.Target ?? Instance.RunningOn.FirstOrDefault();
 
     public ClusterAction[] Of(string task) => task switch

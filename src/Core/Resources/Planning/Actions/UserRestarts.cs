@@ -1,7 +1,9 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Plans the stop or demotion of each user for which the <see cref="OrderGuard"/> would otherwise wait for ever. A user is a resource that a mandatory order makes depend on another, its provider. Pacemaker's rules derive a user's restart from the start of its provider, and miss it with some kinds of order.
+/// Plans the stop or demotion of each user for which the <see cref="OrderGuard"/> would otherwise wait for ever. A user
+/// is a resource that a mandatory order makes depend on another, its provider. Pacemaker's rules derive a user's
+/// restart from the start of its provider, and miss it with some kinds of order.
 /// </summary>
 internal sealed class UserRestarts(MandatoryOrders orders, ILookup<int, Instance> instances, Transition transition)
 {

@@ -130,7 +130,9 @@ internal sealed class Instance(
     /// <summary>A start was begun, and nothing is known of its end.</summary>
     public bool IsStarting { get; set; }
 
-    /// <summary>The node that placement has chosen; null if the resource is to run nowhere, or is not placed yet.</summary>
+    /// <summary>
+    /// The node that placement has chosen; null if the resource is to run nowhere, or is not placed yet.
+    /// </summary>
     public Node? Target { get; private set; }
 
     public PlacingPhase Phase { get; set; }

@@ -3,7 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Finds instances by their ids, and by the aliases that nodes may use instead. Nodes record most resources in the order of the configuration, so a lookup first tries the entry after the one that was found last.
+/// Finds instances by their ids, and by the aliases that nodes may use instead. Nodes record most resources in the
+/// order of the configuration, so a lookup first tries the entry after the one that was found last.
 /// </summary>
 internal sealed class InstanceIndex(int capacity)
 {

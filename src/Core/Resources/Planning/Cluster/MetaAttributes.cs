@@ -5,7 +5,10 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Reads the attributes of a CIB into the planner's options, with Pacemaker's defaults.</summary>
 internal static class MetaAttributes
 {
-    /// <summary>The resource options whose defaults a CIB may also give as cluster options, such as <c>default-resource-stickiness</c>.</summary>
+    /// <summary>
+    /// The resource options whose defaults a CIB may also give as cluster options, such as
+    /// <c>default-resource-stickiness</c>.
+    /// </summary>
     private static readonly string[] PreviousDefaults =
         ["resource-stickiness", "is-managed", "migration-threshold", "failure-timeout"];
 

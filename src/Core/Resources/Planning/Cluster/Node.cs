@@ -96,7 +96,9 @@ internal sealed class Node(int index, NodeDefinition definition)
         FenceReason = null;
     }
 
-    /// <summary>Subtracts a resource's needs from the node's capacity if the sign is 1, or adds them back if it is -1.</summary>
+    /// <summary>
+    /// Subtracts a resource's needs from the node's capacity if the sign is 1, or adds them back if it is -1.
+    /// </summary>
     public void Use(KeyValuePair<string, int>[] needs, int sign)
     {
         Invariant.That(sign is 1 or -1);

@@ -4,9 +4,12 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A hard constraint for the placement search. The dependent role may run on a node only if one of the primaries runs in the same place. With <c>IsApart</c> it may run there only if none does.
+/// A hard constraint for the placement search. The dependent role may run on a node only if one of the primaries runs
+/// in the same place. With <c>IsApart</c> it may run there only if none does.
 /// </summary>
-/// <param name="Attribute">Nodes with the same value of this attribute count as one place. Null if the primary may run on any node.</param>
+/// <param name="Attribute">
+/// Nodes with the same value of this attribute count as one place. Null if the primary may run on any node.
+/// </param>
 internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Primaries, string? Attribute)
 {
     public const string SameNode = "#uname";
@@ -26,7 +29,10 @@ internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Prim
 }
 
 /// <summary>
-/// The groups, mandatory colocations and mandatory orders of a configuration, as rules for a <see cref="PlacementSearch"/>. The scheduler checks each result of the search. Three kinds of colocation get no rule, and are left to the scheduler: one whose dependent is an unpromoted role, one that avoids an unpromoted role, and one with a role of a globally unique clone.
+/// The groups, mandatory colocations and mandatory orders of a configuration, as rules for a
+/// <see cref="PlacementSearch"/>. The scheduler checks each result of the search. Three kinds of colocation get no
+/// rule, and are left to the scheduler: one whose dependent is an unpromoted role, one that avoids an unpromoted role,
+/// and one with a role of a globally unique clone.
 /// </summary>
 internal sealed class PlacementRules
 {

@@ -24,7 +24,8 @@ internal readonly struct DynamicScoreBuilder(SchedulerModel model, Situation sit
     public void Add(ResourceGroup group)
     {
         AddBans(group);
-        // Skip followers (groups colocated with another): their score is added to their primary's, and two bonuses would make INFINITY and tie with a command (scenario a-switchover-works-beside-a-degraded-node).
+        // Skip followers (groups colocated with another): their score is added to their primary's, and two bonuses
+        // would make INFINITY and tie with a command (scenario a-switchover-works-beside-a-degraded-node).
         if (situation.Unsteady.Overlaps(situation.Members) && !model.Followers.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
                 if (group.Scores[node.Index] >= 0)

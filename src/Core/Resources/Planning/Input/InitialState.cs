@@ -27,7 +27,8 @@ internal sealed class InitialState
         var samples = new Instance[model.Related.Length];
         foreach (var instance in State.Primitives) samples[instance.Definition.Index] ??= instance;
 
-        // Add broken instances of a clone in a second pass, so that they get the last numbers, which are the first to go (scenario a-failed-probe-does-not-displace-a-healthy-instance).
+        // Add broken instances of a clone in a second pass, so that they get the last numbers, which are the first to
+        // go (scenario a-failed-probe-does-not-displace-a-healthy-instance).
         foreach (var isLate in (ReadOnlySpan<bool>)[false, true])
             foreach (var node in model.Cluster.AllNodes)
                 for (var i = 0; i < samples.Length && input.Nodes[node.Index].IsPresent; i++)

@@ -18,7 +18,9 @@ internal static class InstanceRoles
             ? clone.Id + SchedulerModel.CloneEnding
             : null;
 
-    /// <summary>Returns the definitions, with the instances of each promotable unique clone wrapped in one clone.</summary>
+    /// <summary>
+    /// Returns the definitions, with the instances of each promotable unique clone wrapped in one clone.
+    /// </summary>
     /// <param name="definitions">By group.</param>
     public static IReadOnlyList<ResourceDefinition> Gather(
         IReadOnlyList<ResourceGroup> groups, IReadOnlyList<ResourceDefinition> definitions)

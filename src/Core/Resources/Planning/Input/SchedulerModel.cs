@@ -75,11 +75,14 @@ internal sealed class SchedulerModel
     public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
 
     /// <summary>
-    /// By group: the groups whose node or promoted role it follows by a colocation, and the head of that chain of colocations, which stops last.
+    /// By group: the groups whose node or promoted role it follows by a colocation, and the head of that chain of
+    /// colocations, which stops last.
     /// </summary>
     public ILookup<int, ResourceGroup> PrimariesOf { get; }
 
-    /// <summary>Whether a location rule reads a promotion score, which is an attribute named <c>master-</c> and the resource.</summary>
+    /// <summary>
+    /// Whether a location rule reads a promotion score, which is an attribute named <c>master-</c> and the resource.
+    /// </summary>
     public bool RulesReadScores { get; }
 
     /// <summary>The groups that a mandatory colocation leaves no choice of a node.</summary>
@@ -227,7 +230,9 @@ internal sealed class SchedulerModel
     private static string NameOf(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneEnding;
 
     /// <summary>Returns the scheduler's name for the id of a resource or group.</summary>
-    /// <param name="isOfRole">The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.</param>
+    /// <param name="isOfRole">
+    /// The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.
+    /// </param>
     private static string NameOf(ClusterConfiguration configuration, string id, bool isOfRole = false) =>
         (isOfRole ? InstanceRoles.CloneOf(configuration, id) : null)
         ?? (configuration.FindGroup(id) is >= 0 and var group ? NameOf(configuration.Groups[group]) : id);

@@ -84,7 +84,9 @@ public sealed record OrderConstraint(
                 new([then], Sequential: true, RequireAll: true, thenAction, Role.Unknown, Score: null),
             ]);
 
-    /// <summary>Returns the prefix that names the action before a resource in the text of an order. A start has none.</summary>
+    /// <summary>
+    /// Returns the prefix that names the action before a resource in the text of an order. A start has none.
+    /// </summary>
     public static string Word(string action) => action == "start" ? "" : action + " ";
 
     /// <summary>The action that undoes the given one.</summary>

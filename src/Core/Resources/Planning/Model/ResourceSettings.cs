@@ -1,7 +1,8 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// The options of a resource that decide its placement and its steps. An option that is null is inherited from the group or clone around the resource. If it is still null, the code that reads it applies a default.
+/// The options of a resource that decide its placement and its steps. An option that is null is inherited from the
+/// group or clone around the resource. If it is still null, the code that reads it applies a default.
 /// </summary>
 /// <remarks>
 /// A cluster of Ocf sets them from its configuration. Only a CIB has them as text: <c>MetaAttributes</c> reads that,

@@ -20,7 +20,9 @@ public sealed record NestedCondition(Rule Rule) : Condition;
 
 /// <summary>Compares an attribute of the node with a value.</summary>
 /// <param name="Type">How both sides are compared: string, integer, number or version; empty for the default.</param>
-/// <param name="Source">Whether <paramref name="Value"/> is a literal, or the name of a <c>param</c> or <c>meta</c>.</param>
+/// <param name="Source">
+/// Whether <paramref name="Value"/> is a literal, or the name of a <c>param</c> or <c>meta</c>.
+/// </param>
 public sealed record AttributeCondition(
     string Attribute, string Operation, string? Value, string Type, string Source) : Condition;
 

@@ -10,7 +10,9 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ColocationScores(ClusterState state)
 {
-    /// <summary>The finite score with which a replica's connection prefers the member that hosts its container.</summary>
+    /// <summary>
+    /// The finite score with which a replica's connection prefers the member that hosts its container.
+    /// </summary>
     private const int ConnectionAffinity = 10_000;
 
     /// <summary>The longest chain of colocations whose scores are merged.</summary>
@@ -147,7 +149,9 @@ internal sealed class ColocationScores(ClusterState state)
                 scores[node] = Score.Add(scores[node], instance.Scores[node]);
     }
 
-    /// <summary>Adds the colocation's score to the nodes that are like the host. Without a host, subtracts it from all nodes.</summary>
+    /// <summary>
+    /// Adds the colocation's score to the nodes that are like the host. Without a host, subtracts it from all nodes.
+    /// </summary>
     private void Follow(Colocation colocation, Node? host, int[] scores, bool isIntent)
     {
         Invariant.That(colocation.Score < Score.Infinity);
@@ -193,7 +197,9 @@ internal sealed class ColocationScores(ClusterState state)
     private bool Influences(Colocation colocation, Instance primary) => colocation.Influences
         || (state.Has(Quirk.StoppedIsInfluenced) && !Array.Exists(primary.Primitives, each => each.IsActive));
 
-    /// <summary>Returns the promotion score on the node, adjusted by the colocations of and with the promoted role.</summary>
+    /// <summary>
+    /// Returns the promotion score on the node, adjusted by the colocations of and with the promoted role.
+    /// </summary>
     public int PromotionScore(Instance instance, Node node, int score)
     {
         Invariant.That(instance.IsPrimitive);
@@ -223,7 +229,10 @@ internal sealed class ColocationScores(ClusterState state)
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
-    /// <summary>Adds the scaled scores of the colocation's dependent to the given scores, and recursively those of its own dependents.</summary>
+    /// <summary>
+    /// Adds the scaled scores of the colocation's dependent to the given scores, and recursively those of its own
+    /// dependents.
+    /// </summary>
     /// <param name="sign">-1 after an odd number of negative colocations in the chain, otherwise 1.</param>
     /// <param name="group">The group that the chain has last entered, whose own dependents are skipped.</param>
     /// <param name="owner">The resource on which the reasons for negative scores are recorded, if any.</param>
@@ -261,7 +270,10 @@ internal sealed class ColocationScores(ClusterState state)
         : state.Nodes.Where(other => other.IsAvailable && AreAlike(other, node, colocation.Attribute))
             .Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
 
-    /// <summary>Returns the node that counts as the host. A container on a remote node is reached through the member that holds that node's connection.</summary>
+    /// <summary>
+    /// Returns the node that counts as the host. A container on a remote node is reached through the member that holds
+    /// that node's connection.
+    /// </summary>
     private static Node NodeFor(Instance dependent, Node node)
     {
         Invariant.That(node.Connection?.Target is not { IsRemote: true });

@@ -47,7 +47,10 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
     }
 
-    /// <summary>Whether a remote node must be fenced, because its connection is lost for good and nothing can stop its resources any more.</summary>
+    /// <summary>
+    /// Whether a remote node must be fenced, because its connection is lost for good and nothing can stop its resources
+    /// any more.
+    /// </summary>
     private bool IsLostWithResources(Node node, Instance connection)
     {
         if (connection is not { Target: null, IsActive: true } || !state.Options.FencingEnabled) return false;

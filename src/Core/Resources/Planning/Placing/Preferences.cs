@@ -31,7 +31,10 @@ internal sealed class Preferences(ClusterState state)
         foreach (var child in instance.Children) Open(child);
     }
 
-    /// <summary>Bans the resource from the nodes that no constraint admits it to, in an opt-in cluster or with exclusive discovery, and adds the nodes' health scores.</summary>
+    /// <summary>
+    /// Bans the resource from the nodes that no constraint admits it to, in an opt-in cluster or with exclusive
+    /// discovery, and adds the nodes' health scores.
+    /// </summary>
     private void Close(Instance instance)
     {
         Invariant.That(instance.Mentions.Length == state.Nodes.Count);

@@ -11,7 +11,8 @@ internal static class Utilization
         Array.TrueForAll(needs, need => need.Value <= node.Capacity.GetValueOrDefault(need.Key));
 
     /// <summary>
-    /// Returns the nodes with room for the instance and all that must run with it. If there is none, returns those with the most free capacity.
+    /// Returns the nodes with room for the instance and all that must run with it. If there is none, returns those with
+    /// the most free capacity.
     /// </summary>
     public static List<Node> Choose(Instance instance, List<Node> nodes, bool isTransitive)
     {

@@ -40,7 +40,9 @@ internal readonly struct CivilTime
     public static long? AtOrdinal(int year, int day) =>
         year > 0 && day > 0 && day <= LengthsOf(year).Sum() ? (ToDays(year) + day - 1) * SecondsOfDay : null;
 
-    /// <summary>The start of a day of an ISO week, or null if there is no such day. Week 1 contains 4 January.</summary>
+    /// <summary>
+    /// The start of a day of an ISO week, or null if there is no such day. Week 1 contains 4 January.
+    /// </summary>
     public static long? AtWeek(int year, int week, int day)
     {
         if (AtOrdinal(year, day: 4) is not { } fourth || day is < 1 or > 7) return null;

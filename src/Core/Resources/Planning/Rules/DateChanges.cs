@@ -36,7 +36,10 @@ internal static class DateChanges
         _ => [],
     });
 
-    /// <summary>The moments at which a condition may change. A missing bound yields <c>now</c>, which the caller ignores. One second is added where the result changes only after the bound.</summary>
+    /// <summary>
+    /// The moments at which a condition may change. A missing bound yields <c>now</c>, which the caller ignores. One
+    /// second is added where the result changes only after the bound.
+    /// </summary>
     private static long[] MomentsOf(DateCondition date, long now) => date switch
     {
         { Specification: { } parts } => [ChangeOf(parts, now)],

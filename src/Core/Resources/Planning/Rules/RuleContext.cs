@@ -25,7 +25,10 @@ internal readonly record struct RuleContext(long Now)
 
     public long OperationIntervalMs { get; init; }
 
-    /// <summary>Merges the values of all blocks whose rule holds. If two blocks set the same name, the one with the higher score wins, and on a tie the first.</summary>
+    /// <summary>
+    /// Merges the values of all blocks whose rule holds. If two blocks set the same name, the one with the higher score
+    /// wins, and on a tie the first.
+    /// </summary>
     /// <param name="known">Values that come before those of the blocks.</param>
     public Values Evaluate(IReadOnlyList<AttributeBlock> blocks, Values known = default)
     {

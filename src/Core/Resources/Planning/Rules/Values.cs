@@ -68,7 +68,10 @@ internal readonly struct Values
         return true;
     }
 
-    /// <summary>Binary search. Returns the index of the name or, if it is missing, the bitwise complement of the index at which to insert it.</summary>
+    /// <summary>
+    /// Binary search. Returns the index of the name or, if it is missing, the bitwise complement of the index at which
+    /// to insert it.
+    /// </summary>
     private static int Find(ReadOnlySpan<KeyValuePair<string, string>> pairs, string name)
     {
         var low = 0;

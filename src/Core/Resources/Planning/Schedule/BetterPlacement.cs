@@ -15,7 +15,10 @@ internal sealed class BetterPlacement
     /// <summary>The limit on proposals, each of which costs a full schedule.</summary>
     private const int MaxProposals = 6;
 
-    /// <summary>The search steps that all goals share, and the minimum that each goal gets. This keeps the cost linear in the number of goals.</summary>
+    /// <summary>
+    /// The search steps that all goals share, and the minimum that each goal gets. This keeps the cost linear in the
+    /// number of goals.
+    /// </summary>
     private const int SharedBudget = 50_000, LeastBudget = 200;
 
     /// <summary>The component number shared by all resources that use capacity, and those related to them.</summary>
@@ -27,7 +30,8 @@ internal sealed class BetterPlacement
     // The changes of solutions that the scheduler did not confirm. The search does not propose them again.
     private readonly List<PlacementChange[]> _rejected = [];
 
-    // Maps the first of a set of related resources to its component. A component is a set of resources whose placements can affect each other.
+    // Maps the first of a set of related resources to its component. A component is a set of resources whose placements
+    // can affect each other.
     private readonly int[] _componentOf;
 
     private BetterPlacement(ClusterSchedule original)
@@ -114,7 +118,8 @@ internal sealed class BetterPlacement
             var goal = byChange[first].DefaultIfEmpty(solution.Goal).Last();
             var reason = new Reason(ReasonKind.Reconsidered, _model.Cluster.Resources[goal.Resource].Id);
             var nodes = _model.Cluster.AllNodes;
-            // Each member is banned from the nodes that it lacks and that earlier members have. The ban of the first member applies to the whole group, which a member index of -1 stands for.
+            // Each member is banned from the nodes that it lacks and that earlier members have. The ban of the first
+            // member applies to the whole group, which a member index of -1 stands for.
             foreach (var member in group.Members)
             {
                 var own = placement[new ResourceRole(member.Index)];

@@ -12,7 +12,8 @@ namespace Ocf.Resources;
 internal static class MigrationDeadlock
 {
     /// <summary>
-    /// Simulates all steps that can run. Returns the group of a migration that is left over and has a rival, or null. A rival is a resource that must not share its node, or that competes with it for capacity.
+    /// Simulates all steps that can run. Returns the group of a migration that is left over and has a rival, or null. A
+    /// rival is a resource that must not share its node, or that competes with it for capacity.
     /// </summary>
     public static ResourceGroup? Find(PlanningInput input, ScheduledStep[] steps)
     {
@@ -38,7 +39,8 @@ internal static class MigrationDeadlock
 
         bool HasNeeds(int resource) => model.Cluster.Resources[resource].Utilization.Count > 0;
 
-        // Whether the arrival waits for the stop. These are the rules of StepRules and RoleOrder, which the schedule does not contain.
+        // Whether the arrival waits for the stop. These are the rules of StepRules and RoleOrder, which the schedule
+        // does not contain.
         bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival)
         {
             if (stop.Node != arrival.Node || arrival.Resource < 0) return false;

@@ -36,7 +36,9 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Insisted)
     }
 }
 
-/// <summary>Tells a <see cref="PlacementSearch"/> how it may change the nodes that a schedule has assigned to each role.</summary>
+/// <summary>
+/// Tells a <see cref="PlacementSearch"/> how it may change the nodes that a schedule has assigned to each role.
+/// </summary>
 internal sealed class PlacementOptions
 {
     private readonly ClusterSchedule _schedule;
@@ -92,7 +94,9 @@ internal sealed class PlacementOptions
     /// <summary>Where the role is active, and yet nothing may start after it.</summary>
     public NodeSet Unusable(ResourceRole role) => _schedule.BlockedOn(role.Resource);
 
-    /// <summary>The nodes that have the same value of the attribute as the node; all nodes if the attribute is null.</summary>
+    /// <summary>
+    /// The nodes that have the same value of the attribute as the node; all nodes if the attribute is null.
+    /// </summary>
     public NodeSet Alike(NodeId node, string? attribute) => attribute switch
     {
         null => _model.Cluster.AllNodes,

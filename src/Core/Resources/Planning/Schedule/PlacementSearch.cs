@@ -23,7 +23,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// <summary>The running instances that the schedule would have stopped, and that a solution has kept.</summary>
     private readonly SortedSet<(int Role, int Node)> _kept = [];
 
-    // The state of the current call of Solve: the indexes of the roles that may be interrupted, the test for refused solutions, the worst interruption allowed in this pass, and how many more rules and alternatives it may examine.
+    // The state of the current call of Solve: the indexes of the roles that may be interrupted, the test for refused
+    // solutions, the worst interruption allowed in this pass, and how many more rules and alternatives it may examine.
     private SortedSet<int> _movable = [];
     private Predicate<PlacementChange[]> _isRejected = _ => false;
     private Interruption _interruption;
@@ -105,7 +106,10 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         return _budget >= 0;
     }
 
-    /// <summary>Resolves the conflicts of the changes from index <c>next</c> on. Returns whether that gives a solution that has not been refused before.</summary>
+    /// <summary>
+    /// Resolves the conflicts of the changes from index <c>next</c> on. Returns whether that gives a solution that has
+    /// not been refused before.
+    /// </summary>
     private bool TryRepair(int next)
     {
         for (; next < _changes.Count; next++)
@@ -141,7 +145,10 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
             || (rule is { IsOrder: true, Primaries: [_] } && !_movable.Contains(rule.Dependent.Index)
                 && !options.Undisturbed(rule.Dependent).IsEmpty));
 
-    /// <returns>The alternative changes that could resolve the first conflict. Null means that there is no conflict, and an empty list that the search must give up. The other <c>FindConflict</c> methods do the same.</returns>
+    /// <returns>
+    /// The alternative changes that could resolve the first conflict. Null means that there is no conflict, and an
+    /// empty list that the search must give up. The other <c>FindConflict</c> methods do the same.
+    /// </returns>
     private IEnumerable<PlacementChange>? FindConflictOfAddition(ResourceRole role, NodeId node)
     {
         if (placement[role].Count > options.MaxInstances(role)) return Removals(role, placement[role]);

@@ -16,7 +16,8 @@ internal static class VanishingScores
     public static List<Wish> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
     {
         var input = schedule.Input;
-        // Find the running instances with a promotion score that the schedule stops. Those that end up promoted on the same node are restarts.
+        // Find the running instances with a promotion score that the schedule stops. Those that end up promoted on the
+        // same node are restarts.
         var stops = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
             && input[step.Resource, step.Node] is
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });

@@ -39,7 +39,8 @@ internal static class DatabaseScores
 
     /// <summary>
     /// Returns a bonus for copies with disk space while some copy has a full disk. So a primary that cannot write is
-    /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the administrator who frees space.
+    /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the
+    /// administrator who frees space.
     /// </summary>
     /// <param name="needed">The least room with which this node gets the bonus.</param>
     private static int BonusFor(DatabaseState state, NodeSet present, NodeId node, DiskRoom needed)

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Decides which orphans, the instances of deleted resources, the cluster can stop, and which configured roles must end before them (paper 4.7).</summary>
+/// <summary>
+/// Decides which orphans, the instances of deleted resources, the cluster can stop, and which configured roles must end
+/// before them (paper 4.7).
+/// </summary>
 internal static class OrphanRules
 {
     /// <summary>

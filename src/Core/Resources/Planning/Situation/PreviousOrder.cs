@@ -5,7 +5,10 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Keeps the order of stops that a change of the configuration has removed, until the cluster has settled (paper 4.7). The running instances were started in that order. So if both a resource and its user, which was ordered after it, have to stop, the user stops first. A step waits only for a stop that is under way or due now, so this cannot conflict with the current orders.
+/// Keeps the order of stops that a change of the configuration has removed, until the cluster has settled (paper 4.7).
+/// The running instances were started in that order. So if both a resource and its user, which was ordered after it,
+/// have to stop, the user stops first. A step waits only for a stop that is under way or due now, so this cannot
+/// conflict with the current orders.
 /// </summary>
 internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfiguration present)
 {
@@ -27,7 +30,10 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
 
     private static bool IsEnd(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
 
-    /// <summary>The configured resources that must stop before the step by the previous configuration, but not by the current one.</summary>
+    /// <summary>
+    /// The configured resources that must stop before the step by the previous configuration, but not by the current
+    /// one.
+    /// </summary>
     private IEnumerable<int> PreviousUsers(PlannedAction step)
     {
         var resource = present.Resources[step.Resource];

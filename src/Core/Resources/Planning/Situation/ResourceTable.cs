@@ -17,7 +17,8 @@ public sealed class ResourceTable
     // The reports by node, and then by resource.
     private readonly ResourceStatus[]?[] _byNode;
 
-    // Indexes of the reports, which Set keeps up to date. Each has one set of nodes per resource, except that _inState has one per resource and state, and _demanding one per resource and on-fail response.
+    // Indexes of the reports, which Set keeps up to date. Each has one set of nodes per resource, except that _inState
+    // has one per resource and state, and _demanding one per resource and on-fail response.
     private readonly NodeSet[] _inState;
     private readonly NodeSet[] _changing;
     private readonly NodeSet[] _banned;

@@ -11,7 +11,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ScopeRules
 {
-    /// <summary>Whether the group's quorum scope allows the step. Only steps that activate the group on a node are restricted.</summary>
+    /// <summary>
+    /// Whether the group's quorum scope allows the step. Only steps that activate the group on a node are restricted.
+    /// </summary>
     public static bool Allow(in PlannedAction step, ResourceGroup group, in Situation situation)
     {
         if (!group.IsScoped) return true;
@@ -22,7 +24,10 @@ internal static class ScopeRules
         return ZoneQuorum.Of(situation.Configuration).Admits(group, node, situation.Members, hasClusterQuorum: true);
     }
 
-    /// <summary>Whether the group must stop because its zone has lost quorum. A node outside the view still counts as long as it may rejoin.</summary>
+    /// <summary>
+    /// Whether the group must stop because its zone has lost quorum. A node outside the view still counts as long as it
+    /// may rejoin.
+    /// </summary>
     public static bool IsLost(ResourceGroup group, in Situation situation)
     {
         if (!group.IsScoped) return false;

@@ -12,7 +12,8 @@ internal enum QuorumPolicy
 }
 
 /// <summary>
-/// The cluster-wide options, under Pacemaker's names. An Ocf cluster sets only some of them. The others have defaults that turn the feature off in the planner, because the manager handles it; fencing is an example.
+/// The cluster-wide options, under Pacemaker's names. An Ocf cluster sets only some of them. The others have defaults
+/// that turn the feature off in the planner, because the manager handles it; fencing is an example.
 /// </summary>
 internal sealed record ClusterOptions
 {
