@@ -66,12 +66,17 @@ public sealed class ComponentEventTests
     public void A_file_belongs_to_the_nearest_component_above_it(string file, string? folder) =>
         Assert.Equal(folder, ComponentFolderOf(file));
 
+    /// <summary>
+    /// The name of the class that declares a kind, and with it the lambda that creates the component.
+    /// </summary>
+    internal static string ClassOf(ComponentKind kind) => kind.Create.Method.DeclaringType?.DeclaringType?.Name ?? "";
+
     private static SortedDictionary<string, List<ComponentKind>> KindsByFolder()
     {
         var folders = new SortedDictionary<string, List<ComponentKind>>(StringComparer.Ordinal);
         foreach (var kind in Composition.Kinds)
         {
-            var made = kind.Create.Method.DeclaringType?.DeclaringType?.Name ?? "";
+            var made = ClassOf(kind);
             var source = SourceTree.Core.First(source => Path.GetFileNameWithoutExtension(source.Path) == made);
             if (!folders.TryGetValue(source.Folder, out var kinds)) folders.Add(source.Folder, kinds = []);
             kinds.Add(kind);

@@ -30,14 +30,15 @@ public sealed class SizeTests
         let lines = CountedLines(method)
         where lines > MaxMethodLines
         select $"{source.At(method)}: {lines} lines",
-        $"A method has at most {MaxMethodLines} lines, besides the cases of a switch that only dispatch:");
+        $"A method has at most {MaxMethodLines} lines; a case that only dispatches counts as one:");
 
     [Theory]
-    [InlineData("case 1:\nOnOne();\nbreak;", 0)]
-    [InlineData("case 1:\ncase 2:\nif (Is()) OnOne();\nOnBoth();\nreturn;", 0)]
+    [InlineData("case 1:\nOnOne();\nbreak;", 1)]
+    [InlineData("case 1:\ncase 2:\nif (Is()) OnOne();\nreturn;", 1)]
+    [InlineData("case 1:\nOnOne();\nOnTwo();\nreturn;", 4)]
     [InlineData("case 1:\nA();\nB();\nC();\nD();\nbreak;", 6)]
     [InlineData("case 1:\nwhile (Is()) OnOne();\nbreak;", 3)]
-    public void A_case_counts_unless_it_only_dispatches(string section, int lines)
+    public void A_case_that_only_dispatches_counts_as_one_line(string section, int lines)
     {
         var method = SyntaxFactory.ParseMemberDeclaration($"void Step() {{ switch (x) {{\n{section}\n}} }}");
         Assert.NotNull(method);
@@ -53,17 +54,22 @@ public sealed class SizeTests
         $"A line has at most {MaxColumns} columns:");
 
     /// <summary>
-    /// A list of events and their handlers is read by searching, at any length. Cut into several methods, it would hide
-    /// which case comes first.
+    /// A list of events and their handlers is read by searching, so a case that only dispatches counts as one line.
     /// </summary>
     private static int CountedLines(SyntaxNode method) => Length(method)
-        - method.DescendantNodes().OfType<SwitchSectionSyntax>().Where(OnlyDispatches).Sum(Length);
+        - method.DescendantNodes().OfType<SwitchSectionSyntax>().Where(OnlyDispatches).Sum(each => Length(each) - 1);
 
-    private static bool OnlyDispatches(SwitchSectionSyntax section) =>
-        section.Statements.Where(each => each is not BreakStatementSyntax).Sum(Length) <= MaxDispatchLines
-        && section.DescendantNodes().OfType<StatementSyntax>().All(each =>
-            each is ExpressionStatementSyntax or IfStatementSyntax or ReturnStatementSyntax or BreakStatementSyntax
-                or ThrowStatementSyntax);
+    /// <summary>Whether a case has at most one short statement without a loop, besides the one that ends it.</summary>
+    internal static bool OnlyDispatches(SwitchSectionSyntax section)
+    {
+        var work = section.Statements
+            .Where(each => each is not (BreakStatementSyntax or ReturnStatementSyntax { Expression: null }))
+            .ToList();
+        return work.Count <= 1 && work.Sum(Length) <= MaxDispatchLines
+            && section.DescendantNodes().OfType<StatementSyntax>().All(each =>
+                each is ExpressionStatementSyntax or IfStatementSyntax or ReturnStatementSyntax
+                    or BreakStatementSyntax or ThrowStatementSyntax);
+    }
 
     private static int Length(SyntaxNode node)
     {

@@ -94,6 +94,9 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IInspecte
             case AlertReportDue:
                 OnReportDue(input.Now, effects);
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 

@@ -57,16 +57,13 @@ internal sealed class Allegiance(ChangeContext context)
                 KeepEvidence(identified.Cluster, effects);
                 return;
             case PeerDiffers { Cluster: not 0 } peer when HasForeignRevision(peer.Cluster):
-                _hasDroppedRevision = true;
-                DropForeignRevision(peer, effects);
+                OnForeignRevision(peer, effects);
                 return;
             case EvidenceKept kept:
                 _evidence.OnKept(kept, effects);
                 return;
             case QuorumDecided decided:
-                _hasHistory |= decided.Quorate && !context.IsRemote;
-                _isServing = !decided.IsLost;
-                UpdateYieldTimer(effects);
+                OnQuorumDecided(decided, effects);
                 return;
             case RivalsChanged:
                 UpdateYieldTimer(effects);
@@ -75,8 +72,7 @@ internal sealed class Allegiance(ChangeContext context)
                 if (RoleIn(next) is { } role) Enter(next, role, effects);
                 return;
             case RivalsGone:
-                effects.Delete(new RecordRange(YieldRecord.Wire.Tag, First: 0, Last: 0));
-                End("no longer stands down, because no unrelated history is served", effects);
+                OnRivalsGone(effects);
                 return;
             case ChangeTimer timer when timer.Id == _timer:
                 Yield(effects);
@@ -87,6 +83,25 @@ internal sealed class Allegiance(ChangeContext context)
             default:
                 return;
         }
+    }
+
+    private void OnForeignRevision(PeerDiffers peer, Effects effects)
+    {
+        _hasDroppedRevision = true;
+        DropForeignRevision(peer, effects);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        _hasHistory |= decided.Quorate && !context.IsRemote;
+        _isServing = !decided.IsLost;
+        UpdateYieldTimer(effects);
+    }
+
+    private void OnRivalsGone(Effects effects)
+    {
+        effects.Delete(new RecordRange(YieldRecord.Wire.Tag, First: 0, Last: 0));
+        End("no longer stands down, because no unrelated history is served", effects);
     }
 
     private void OnStarted(Started started, Effects effects)

@@ -160,15 +160,13 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 _removal.Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
             case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !IsAtWork:
-                AdvanceWhileIdle(input.Now, effects);
-                if (_follower.Running is not null || !_tombstones.NeedsFile) return;
+                if (!OnEventWhileIdle(input.Now, effects)) return;
                 break;
             case PeerDiffers:
             case DefinitionsStored: // Heard only so that this component's later effects wait for that write.
                 return;
             case ConnectivityChanged changed:
-                _handover.Connectivity = changed.Connectivity;
-                _lagging.Connectivity = changed.Connectivity;
+                OnConnectivityChanged(changed);
                 return;
             case FileCompared compared:
                 _file = compared;
@@ -216,13 +214,31 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IInspected, IRec
                 OnChangeTimer(input.Now, timer, effects);
                 break;
             case Reply reply:
-                _follower.OnReply(reply, effects);
-                if (reply is FileParsed parsed) AnswerPreview(parsed, effects);
+                OnReply(reply, effects);
                 break;
         }
 
         if (_context.IsConsistent) Advance(input.Now, effects);
         AdvanceTombstones(input.Now, effects);
+    }
+
+    /// <summary>Returns whether work must proceed nevertheless, because the tombstones need the cluster file.</summary>
+    private bool OnEventWhileIdle(Instant now, Effects effects)
+    {
+        AdvanceWhileIdle(now, effects);
+        return _follower.Running is null && _tombstones.NeedsFile;
+    }
+
+    private void OnConnectivityChanged(ConnectivityChanged changed)
+    {
+        _handover.Connectivity = changed.Connectivity;
+        _lagging.Connectivity = changed.Connectivity;
+    }
+
+    private void OnReply(Reply reply, Effects effects)
+    {
+        _follower.OnReply(reply, effects);
+        if (reply is FileParsed parsed) AnswerPreview(parsed, effects);
     }
 
     private void AdvanceWhileIdle(Instant now, Effects effects)

@@ -118,8 +118,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 OnRetentionDue(effects);
                 break;
             case LeaveBegun:
-                if (!_isLeaving) Publish(input.Event, effects);
-                _isLeaving = true;
+                OnLeaveBegun(input, effects);
                 break;
             case CallEnded ended:
                 _readers?.End(ended.Call);
@@ -136,6 +135,12 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Invariant.That(!_isLeaving || Programs == 0);
         _common?.Advance(_view, _now, effects);
         if (_readers is not null && IsCoordinator) WatchRetentions(effects);
+    }
+
+    private void OnLeaveBegun(in Input input, Effects effects)
+    {
+        if (!_isLeaving) Publish(input.Event, effects);
+        _isLeaving = true;
     }
 
     public IReadOnlyList<EventTold> EventsOf(string topic) => LastEventsOf(topic, int.MaxValue);

@@ -70,6 +70,17 @@ public static class Invariant
         if (!condition) Fail(text, member, (nameOfA, a), (nameOfB, b), (nameOfC, c), (nameOfD, d));
     }
 
+    /// <summary>
+    /// Called by a component's <c>Step</c> for an event that no case has matched. A local event or timer without a case
+    /// is a bug. Messages and replies come from outside the node, where they may be late or of another release, and the
+    /// host sends <see cref="Started"/> and <see cref="HeldTooLong"/> to every component. These are ignored.
+    /// </summary>
+    internal static void UnknownEvent(Event unmatched)
+    {
+        if (unmatched is Message or Reply or Started or HeldTooLong) return;
+        Fail($"no case handles {unmatched.GetType().Name}", nameof(IComponent.Step));
+    }
+
     // Not inlined: else each of a thousand assertions would be compiled with its own code to build the message.
     [DoesNotReturn]
     private static void Fail(string text, string member) => throw new InvariantViolation($"{member}: {text}");

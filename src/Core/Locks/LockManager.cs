@@ -155,8 +155,7 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
                 OnClient(input.Now, input.Event, effects);
                 break;
             case Reconfigured changed:
-                _node.Configuration = changed.Next;
-                _pendingRequests.SetTimeout(changed.Next.Timing.Token);
+                OnReconfigured(changed);
                 break;
             case LockPostDue:
                 _term?.Send(effects);
@@ -179,12 +178,28 @@ public sealed class LockManager : IComponent, IDescribed, IInspected, IBacklog
             case QuorumDecided:
                 _isTooEarly = true;
                 break;
+            case IntakeDue or MastersDue or MasterAlarm:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case ClientLeaseEnded or ClientLeaseRenewed or ClientLeaseWaived or NodesKnownOff:
+            case PeerLeasesExpired:
+                // The tenure has handled these above.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
         HandleOwnMessages(effects);
         _releases.Advance(effects);
+    }
+
+    private void OnReconfigured(Reconfigured changed)
+    {
+        _node.Configuration = changed.Next;
+        _pendingRequests.SetTimeout(changed.Next.Timing.Token);
     }
 
     public void Describe(StateText state)

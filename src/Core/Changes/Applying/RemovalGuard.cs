@@ -68,10 +68,15 @@ internal sealed class RemovalGuard(ChangeContext context)
                 OnProofWanted(input.From, wanted, effects);
                 break;
             case RemovalProof proof:
-                Learn(proof.Node, proof.Incarnation);
-                _confirmedAt[proof.Node.Index] = input.Now;
+                OnRemovalProof(input.Now, proof);
                 break;
         }
+    }
+
+    private void OnRemovalProof(Instant now, RemovalProof proof)
+    {
+        Learn(proof.Node, proof.Incarnation);
+        _confirmedAt[proof.Node.Index] = now;
     }
 
     /// <summary>

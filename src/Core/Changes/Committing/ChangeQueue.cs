@@ -59,8 +59,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
                 Add(request, effects);
                 break;
             case ComponentCommandDone done when done.Purpose == _attempt:
-                _isInDoubt |= _attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
-                _attempt.OnCommandDone(done, effects);
+                OnCommandDone(done, _attempt, effects);
                 break;
             case Reply reply:
                 _attempt?.OnReply(reply, effects);
@@ -69,6 +68,12 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
                 OnTimer(timer.Id, effects);
                 break;
         }
+    }
+
+    private void OnCommandDone(ComponentCommandDone done, ChangeAttempt attempt, Effects effects)
+    {
+        _isInDoubt |= attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
+        attempt.OnCommandDone(done, effects);
     }
 
     public void Advance(Effects effects)

@@ -59,14 +59,24 @@ internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
                 break;
             case TrialPartWanted(var view, var trial, var index)
                 when (view, trial) == (_view, _id) && index > _nextPart[input.From.Index] && index < PartCount:
-                _nextPart[input.From.Index] = index;
-                SendPart(input.From, effects);
+                OnTrialPartWanted(input.From, index, effects);
                 break;
             case ChangeTimer timer when timer.Id == _id:
-                _rest -= context.Configuration.Timing.Heartbeat;
-                if (!IsOver) Repeat(effects);
+                OnTimer(effects);
                 break;
         }
+    }
+
+    private void OnTrialPartWanted(NodeId from, int index, Effects effects)
+    {
+        _nextPart[from.Index] = index;
+        SendPart(from, effects);
+    }
+
+    private void OnTimer(Effects effects)
+    {
+        _rest -= context.Configuration.Timing.Heartbeat;
+        if (!IsOver) Repeat(effects);
     }
 
     private void RecordResult(NodeId node, TrialResult result)

@@ -121,11 +121,16 @@ internal sealed class ProcedureDriver(ProcedureTools tools)
                 IsStoring = false;
                 break;
             case ChangeTimer timer when timer.Id == _timer:
-                _timer = 0;
-                // Discard a round that has ended, so that the next one begins.
-                if (_round?.End is not null) _round = null;
+                OnTimer();
                 break;
         }
+    }
+
+    private void OnTimer()
+    {
+        _timer = 0;
+        // Discard a round that has ended, so that the next one begins.
+        if (_round?.End is not null) _round = null;
     }
 
     public void Advance(Instant now, Effects effects)

@@ -69,8 +69,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                 _stoodDown += heard.Node;
                 break;
             case RetiredKeyRead read when read.Id == _reading?.Id:
-                _retiredKeys[_reading.File] = read.Key;
-                _reading = null;
+                OnRetiredKeyRead(_reading.File, read);
                 break;
             case GetNodeNumber request:
                 effects.Answer(request.Call, ChooseNumber(request.AtLeast));
@@ -87,6 +86,12 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                 _isWriting = false;
                 break;
         }
+    }
+
+    private void OnRetiredKeyRead(string file, RetiredKeyRead read)
+    {
+        _retiredKeys[file] = read.Key;
+        _reading = null;
     }
 
     /// <summary>

@@ -68,17 +68,36 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
                 OnEntriesChanged(changed, effects);
                 break;
             case AttributesWanted wanted when IsServed(from, wanted.View) && !_readers.Contains(from):
-                _readers += from;
-                Send(from, _known.Values, isWhole: true, effects);
+                OnAttributesWanted(from, effects);
                 break;
             case CommandRelayed asked when IsServed(from, asked.View) && asked.Number > _lastReceived[from.Index]:
-                _lastReceived[from.Index] = asked.Number;
-                Submit(from, asked, _known.GetValueOrDefault(MarkOf(from)).Revision, effects);
+                OnCommandRelayed(from, asked, effects);
                 break;
             case ComponentCommandDone { Purpose: Given given } done when IsServed(given.From, given.Asked.View):
                 OnDone(given, done, effects);
                 break;
+            case ComponentCommandDone:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case ComponentCommand:
+                // Only a remote node relays its commands.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnAttributesWanted(NodeId from, Effects effects)
+    {
+        _readers += from;
+        Send(from, _known.Values, isWhole: true, effects);
+    }
+
+    private void OnCommandRelayed(NodeId from, CommandRelayed asked, Effects effects)
+    {
+        _lastReceived[from.Index] = asked.Number;
+        Submit(from, asked, _known.GetValueOrDefault(MarkOf(from)).Revision, effects);
     }
 
     /// <summary>

@@ -126,18 +126,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 OnStateCurrent(current, effects);
                 break;
             case Reconfigured reconfigured:
-                // Report all attributes again, because placement may now depend on different ones.
-                configuration = reconfigured.Next;
-                if (_hasLoadedEntries) effects.Raise(All with { IsCurrent = _wasCurrent });
+                OnReconfigured(reconfigured, effects);
                 break;
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
                 break;
             case DiskJudged { Level: var level }:
-                _disk = level == DiskLevel.Roomy ? null
-                    : level == DiskLevel.Low ? AttributeName.DiskIsLow
-                    : AttributeName.DiskIsFull;
-                Report(AttributeName.Disk(_self), _disk, effects);
+                OnDiskJudged(level, effects);
                 break;
             case AttributeRests due:
                 _held?.OnDue(due, Find, effects);
@@ -148,9 +143,30 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case AnswerDue due:
                 _changes.GiveUp(due.Call, effects);
                 break;
+            case ComponentCommandDone:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_changes.Count + _overdueScores.Length > 0) ReportOverdueScores(effects);
+    }
+
+    private void OnReconfigured(Reconfigured reconfigured, Effects effects)
+    {
+        // Report all attributes again, because placement may now depend on different ones.
+        configuration = reconfigured.Next;
+        if (_hasLoadedEntries) effects.Raise(All with { IsCurrent = _wasCurrent });
+    }
+
+    private void OnDiskJudged(DiskLevel level, Effects effects)
+    {
+        _disk = level == DiskLevel.Roomy ? null
+            : level == DiskLevel.Low ? AttributeName.DiskIsLow
+            : AttributeName.DiskIsFull;
+        Report(AttributeName.Disk(_self), _disk, effects);
     }
 
     public void Describe(StateText state)

@@ -44,13 +44,27 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
                 OnRelayed(relayed, effects);
                 break;
             case ComponentCommand command when AttributeRelay.IsRelayed(command.Command):
-                if (command.Purpose is not null || _waiting.Count < MaxWaiting) _waiting.Enqueue(command);
-                if (_waiting.Count == 1) SendNext(effects);
+                OnComponentCommand(command, effects);
                 break;
             case RelayedCommandDone done when done.View == _view?.Id && done.Number == _done + 1 && _waiting.Count > 0:
                 OnCommandDone(done, effects);
                 break;
+            case ComponentCommand or RelayDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case ClusterEntriesChanged or ComponentCommandDone:
+                // Only the relay on a member uses these.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnComponentCommand(ComponentCommand command, Effects effects)
+    {
+        if (command.Purpose is not null || _waiting.Count < MaxWaiting) _waiting.Enqueue(command);
+        if (_waiting.Count == 1) SendNext(effects);
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)

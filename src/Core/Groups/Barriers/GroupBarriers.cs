@@ -46,10 +46,18 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
                 effects.Raise(new SessionRequest(enter.Call, Prefix, enter.Party, enter.Arrival.Pack()));
                 break;
             case WithdrawFromBarrier withdraw:
-                effects.Answer(withdraw.Call, new WithdrawalTaken());
-                effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, Prefix));
+                OnWithdrawFromBarrier(withdraw, effects);
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
                 break;
         }
+    }
+
+    private void OnWithdrawFromBarrier(WithdrawFromBarrier withdraw, Effects effects)
+    {
+        effects.Answer(withdraw.Call, new WithdrawalTaken());
+        effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, Prefix));
     }
 
     private void OnJoin(JoinBarrier join, Effects effects)

@@ -131,12 +131,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 OnViewInstalled(installed.View, effects);
                 break;
             case ConnectivityChanged heard:
-                _connectivity = heard.Connectivity;
-                if (_unsettled is { } view) Settle(view, effects);
+                OnConnectivityChanged(heard, effects);
                 break;
             case ChangeSettled settled when settled.Number > Settled.Number:
-                Settled = settled;
-                effects.Raise(new RevisionSettled(settled));
+                OnChangeSettled(settled, effects);
                 break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);
@@ -149,12 +147,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 OnPeerDiffers(input.Now, differs, effects);
                 break;
             case Reconfigured reconfigured:
-                configuration = reconfigured.Next;
-                _strangers = NodeSet.Empty;
+                OnReconfigured(reconfigured);
                 break;
             case StrangerTrusted stranger:
-                _strangers += stranger.Node;
-                Ask(stranger.Node, effects);
+                OnStrangerTrusted(stranger, effects);
                 break;
             case OutsiderHeard { Message: ChangeGiven or RevisionPart or ChangeSettled } heard
                 when _strangers.Contains(heard.Node):
@@ -172,7 +168,40 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             case RevisionPartWanted(var number, var index):
                 OnPartWanted(input.From, number, index, effects);
                 break;
+            case ComponentCommandDone or OutsiderHeard or PeerDiffers:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case ClusterIdentified:
+                // Handled before the switch.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnConnectivityChanged(ConnectivityChanged heard, Effects effects)
+    {
+        _connectivity = heard.Connectivity;
+        if (_unsettled is { } view) Settle(view, effects);
+    }
+
+    private void OnChangeSettled(ChangeSettled settled, Effects effects)
+    {
+        Settled = settled;
+        effects.Raise(new RevisionSettled(settled));
+    }
+
+    private void OnReconfigured(Reconfigured reconfigured)
+    {
+        configuration = reconfigured.Next;
+        _strangers = NodeSet.Empty;
+    }
+
+    private void OnStrangerTrusted(StrangerTrusted stranger, Effects effects)
+    {
+        _strangers += stranger.Node;
+        Ask(stranger.Node, effects);
     }
 
     public void Describe(StateText state) =>

@@ -93,21 +93,16 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 OnItemsDue(effects);
                 break;
             case JoinGroup join:
-                _clients.Join(join, _turns?.View, effects);
-                SendSoon(effects);
+                OnJoinGroup(join, effects);
                 break;
             case SayInGroup say:
-                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech)
-                    _clients.Speakers.Send(say, speech, effects);
-                SendSoon(effects);
+                OnSayInGroup(say, effects);
                 break;
             case RestDue due:
-                _clients.Speakers.OnRestDue(due, effects);
-                if (_own.HasNew) SendSoon(effects);
+                OnRestDue(due, effects);
                 break;
             case ActInGroup act:
-                _clients.Speakers.Act(act, effects);
-                SendSoon(effects);
+                OnActInGroup(act, effects);
                 break;
             case ListGroups list:
                 effects.Answer(list.Call, new GroupsTold(_table.After(list.After)));
@@ -116,8 +111,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 effects.Answer(asked.Call, _own.Service);
                 break;
             case CallEnded ended:
-                _clients.End(ended);
-                SendSoon(effects);
+                OnCallEnded(ended, effects);
                 break;
             case GroupQuorumDecided decided:
                 _clients.Quorum.Decide(decided, effects);
@@ -131,12 +125,48 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             case Message message when !Admits(input.From, message, effects):
                 break;
             default:
-                if (_change is not null) OnChange(_change, input, effects);
-                if (_turns is not null) OnOrder(_turns, input, effects);
+                ForwardToProtocol(input, effects);
                 break;
         }
 
         Invariant.That(_turns is null || _change is null);
+    }
+
+    private void OnJoinGroup(JoinGroup join, Effects effects)
+    {
+        _clients.Join(join, _turns?.View, effects);
+        SendSoon(effects);
+    }
+
+    private void OnSayInGroup(SayInGroup say, Effects effects)
+    {
+        if (_keys.Admit(say, _own.Incarnation, effects) is { } speech)
+            _clients.Speakers.Send(say, speech, effects);
+        SendSoon(effects);
+    }
+
+    private void OnRestDue(RestDue due, Effects effects)
+    {
+        _clients.Speakers.OnRestDue(due, effects);
+        if (_own.HasNew) SendSoon(effects);
+    }
+
+    private void OnActInGroup(ActInGroup act, Effects effects)
+    {
+        _clients.Speakers.Act(act, effects);
+        SendSoon(effects);
+    }
+
+    private void OnCallEnded(CallEnded ended, Effects effects)
+    {
+        _clients.End(ended);
+        SendSoon(effects);
+    }
+
+    private void ForwardToProtocol(in Input input, Effects effects)
+    {
+        if (_change is not null) OnChange(_change, input, effects);
+        if (_turns is not null) OnOrder(_turns, input, effects);
     }
 
     public void Describe(StateText state)

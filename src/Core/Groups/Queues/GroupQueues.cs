@@ -63,13 +63,21 @@ public sealed class GroupQueues : IComponent
                 OnTake(take, effects);
                 break;
             case ReturnToQueue unseen:
-                effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));
-                effects.Answer(unseen.Call, new QueueReturned());
+                OnReturnToQueue(unseen, effects);
                 break;
             case FinishInQueue(var worker, var token) finish:
                 effects.Raise(new SessionRequest(finish.Call, prefix, worker, new WorkerAct(token).Pack()));
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnReturnToQueue(ReturnToQueue unseen, Effects effects)
+    {
+        effects.Raise(new SessionUndo(unseen.Call with { Number = unseen.Take }));
+        effects.Answer(unseen.Call, new QueueReturned());
     }
 
     private static void OnPut(PutInQueue put, Effects effects)

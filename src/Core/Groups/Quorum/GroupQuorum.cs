@@ -100,6 +100,9 @@ public sealed class GroupQuorum : IComponent
             case Started started:
                 OnStarted(started, effects);
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         Invariant.That(_quorate.Count <= _groups.Count, _quorate.Count, _groups.Count);

@@ -101,6 +101,9 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
             case Started started:
                 _incarnation = started.Incarnation;
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         Invariant.That(_transactions.Count <= MaxTransactions);

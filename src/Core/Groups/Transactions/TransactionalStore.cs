@@ -34,8 +34,7 @@ public sealed class TransactionalStore : IComponent
         switch (input.Event)
         {
             case Started started:
-                _level = started.Level;
-                _table.Restore(started, effects);
+                OnStarted(started, effects);
                 break;
             case ViewInstalled installed:
                 _level = Math.Max(_level, installed.View.Level);
@@ -50,13 +49,27 @@ public sealed class TransactionalStore : IComponent
                 effects.Answer(prepare.Call, _table.Prepare(prepare, effects));
                 break;
             case EndBranch end:
-                _table.End(end, effects);
-                effects.Answer(end.Call, new BranchTold(BranchState.Done, Why: ""));
+                OnEndBranch(end, effects);
                 break;
             case ListBranches list:
                 effects.Answer(list.Call, new BranchesTold([.. _table.Prepared]));
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnStarted(Started started, Effects effects)
+    {
+        _level = started.Level;
+        _table.Restore(started, effects);
+    }
+
+    private void OnEndBranch(EndBranch end, Effects effects)
+    {
+        _table.End(end, effects);
+        effects.Answer(end.Call, new BranchTold(BranchState.Done, Why: ""));
     }
 
     private static void RefuseBelowLevel(PrepareBranch request, Effects effects)

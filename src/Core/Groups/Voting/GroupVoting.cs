@@ -56,6 +56,9 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
                 effects.Raise(new SessionRequest(
                     cast.Call, Prefix, member, new VoterAct(Proposal: null, ballot, Votes: []).Pack()));
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 

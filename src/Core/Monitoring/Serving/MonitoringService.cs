@@ -71,6 +71,12 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
             case WatchHeartbeatDue:
                 OnHeartbeatDue(input.Now, effects);
                 break;
+            case CallEnded:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_isTimerSet || _watchers.Count == 0) return;

@@ -68,10 +68,18 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 OnReconfigured(changed);
                 break;
             case Started started:
-                Invariant.That(_incarnation == 0 && started.Incarnation > 0);
-                _incarnation = started.Incarnation;
+                OnStarted(started);
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
                 break;
         }
+    }
+
+    private void OnStarted(Started started)
+    {
+        Invariant.That(_incarnation == 0 && started.Incarnation > 0);
+        _incarnation = started.Incarnation;
     }
 
     public void Describe(StateText state)

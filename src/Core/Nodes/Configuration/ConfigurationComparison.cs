@@ -62,6 +62,12 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
             case ContactsChanged changed:
                 OnContactsChanged(changed);
                 break;
+            case PeerDiffers:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 

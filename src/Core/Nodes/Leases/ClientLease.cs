@@ -74,8 +74,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         switch (input.Event)
         {
             case ClientLeaseWanted wanted when wanted.View.CompareTo(_decided?.View.Id ?? ViewId.None) >= 0:
-                _peers[input.From.Index].Request = wanted;
-                Grant(now, input.From, effects);
+                OnClientLeaseWanted(now, input.From, wanted, effects);
                 break;
             case ClientLeaseGranted granted when granted.View == _decided?.View.Id && _isInUse:
                 OnLeaseGranted(now, input.From, granted, effects);
@@ -102,7 +101,22 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case Started when _isNeeded:
                 Begin(now, effects);
                 break;
+            case NodesKnownOff:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case LeaseEndDue:
+                // The timer only causes a step, at whose start an expired lease ends.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnClientLeaseWanted(Instant now, NodeId from, ClientLeaseWanted wanted, Effects effects)
+    {
+        _peers[from.Index].Request = wanted;
+        Grant(now, from, effects);
     }
 
     private void OnLeaseGranted(Instant now, NodeId from, ClientLeaseGranted granted, Effects effects)

@@ -82,9 +82,7 @@ public sealed class HeartbeatLiveness(
                 OnBeatDue(input.Now, effects);
                 break;
             case KeepAlive sign:
-                _peers.Receive(input.Now, input.From, sign);
-                if (sign.WantsAnswer && Hears.Contains(input.From) && !_farewell.HasBegun)
-                    effects.Send(input.From, new KeepAlive(_incarnation));
+                OnKeepAlive(input.Now, input.From, sign, effects);
                 break;
             case KeepAliveDue due when !_farewell.HasBegun:
                 KeepAlives.Send(due, Hears, _heard, _incarnation, effects);
@@ -104,8 +102,7 @@ public sealed class HeartbeatLiveness(
                 if (_peers.IsFast) _farewell.StopWaitingFor(closed.Node, input.Now, effects);
                 break;
             case PortClosed closed when Hears.Contains(closed.Node):
-                _peers[closed.Node].IsClosed = true;
-                OnHint(input.Now, closed.Node, effects);
+                OnPeerPortClosed(input.Now, closed, effects);
                 break;
             case CarrierChanged carrier:
                 OnCarrierChanged(input.Now, carrier, effects);
@@ -117,8 +114,7 @@ public sealed class HeartbeatLiveness(
                 OnGoodbye(input.Now, input.From, input.Event, effects);
                 break;
             case BeaconSet beacon:
-                _beacon = beacon;
-                Beat(input.Now, effects);
+                OnBeaconSet(input.Now, beacon, effects);
                 break;
             case IncarnationTooLow or IncarnationsKnown or HistoryDiffers or ClusterIdentified or ServiceChanged:
                 OnIdentity(input, effects);
@@ -133,8 +129,7 @@ public sealed class HeartbeatLiveness(
                 _farewell.Fenced = fenced.Nodes;
                 break;
             case Departing departing:
-                _farewell.Detaches = departing.Detaches;
-                _farewell.Begin(input.Now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
+                OnDeparting(input.Now, departing, effects);
                 break;
             case DifferencesExpected:
                 _fitness.TolerateDifferences(input.Now);
@@ -145,7 +140,38 @@ public sealed class HeartbeatLiveness(
             case Started started:
                 OnStarted(input.Now, started, effects);
                 break;
+            case DeliveryStalled or KeepAliveDue or PortClosed or SilenceDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnKeepAlive(Instant now, NodeId from, KeepAlive sign, Effects effects)
+    {
+        _peers.Receive(now, from, sign);
+        if (sign.WantsAnswer && Hears.Contains(from) && !_farewell.HasBegun)
+            effects.Send(from, new KeepAlive(_incarnation));
+    }
+
+    private void OnPeerPortClosed(Instant now, PortClosed closed, Effects effects)
+    {
+        _peers[closed.Node].IsClosed = true;
+        OnHint(now, closed.Node, effects);
+    }
+
+    private void OnBeaconSet(Instant now, BeaconSet beacon, Effects effects)
+    {
+        _beacon = beacon;
+        Beat(now, effects);
+    }
+
+    private void OnDeparting(Instant now, Departing departing, Effects effects)
+    {
+        _farewell.Detaches = departing.Detaches;
+        _farewell.Begin(now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
     }
 
     public void Describe(StateText state)

@@ -82,8 +82,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         switch (input.Event)
         {
             case WitnessSeen seen:
-                _witness = seen;
-                if (_ready is not null) SendReady(_ready.Attempt, effects);
+                OnWitnessSeen(seen, effects);
                 break;
             case VoteGranted vote when vote.View == _view?.Id:
                 HasWon |= Quorum?.Claim?.Identities is [var only] && only == vote.Identity;
@@ -113,6 +112,12 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
 
         _proposer?.ReportReach(History.Newest.Identity, effects);
         if (Quorum is not null) _proposer?.Advance(Quorum, History, configuration, effects);
+    }
+
+    private void OnWitnessSeen(WitnessSeen seen, Effects effects)
+    {
+        _witness = seen;
+        if (_ready is not null) SendReady(_ready.Attempt, effects);
     }
 
     /// <summary>

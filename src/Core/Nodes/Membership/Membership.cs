@@ -153,9 +153,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 _state.Apply(wanted);
                 return true;
             case NodesBarred barred:
-                var keptOut = _state.KeptOut;
-                _state.Barred = barred.Nodes;
-                return _state.KeptOut != keptOut;
+                return OnNodesBarred(barred);
             case RestartAnnounced:
                 _changeover.OnAnnounced(input.Now, _state.Timing, effects);
                 return false;
@@ -174,9 +172,7 @@ public sealed class Membership : IMembership, IDescribed, IInspected
                 return true;
             case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
             case HandoverWanted:
-                var needsView = StepQuorum(input, effects);
-                var hasWeighingChanged = _state.CountByElectorates();
-                return hasWeighingChanged || needsView;
+                return OnQuorumEvent(input, effects);
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:
@@ -198,9 +194,27 @@ public sealed class Membership : IMembership, IDescribed, IInspected
             case Started started:
                 OnStarted(input.Now, started, effects);
                 return false;
+            case ListenDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                return false;
             default:
+                Invariant.UnknownEvent(input.Event);
                 return false;
         }
+    }
+
+    private bool OnNodesBarred(NodesBarred barred)
+    {
+        var keptOut = _state.KeptOut;
+        _state.Barred = barred.Nodes;
+        return _state.KeptOut != keptOut;
+    }
+
+    private bool OnQuorumEvent(in Input input, Effects effects)
+    {
+        var needsView = StepQuorum(input, effects);
+        var hasWeighingChanged = _state.CountByElectorates();
+        return hasWeighingChanged || needsView;
     }
 
     private bool StepQuorum(in Input input, Effects effects)

@@ -169,8 +169,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 _started = started with { Records = [] };
                 break;
             case RivalsChanged rivals:
-                _rivals = rivals;
-                Decide(effects);
+                OnRivalsChanged(rivals, effects);
                 break;
             case ViewInstalled installed:
                 OnViewInstalled(installed, effects);
@@ -182,27 +181,54 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IInspected
                 Apply(changed.Next.Quorum);
                 break;
             case VoteGranted vote when vote.View == View?.Id:
-                _missingVotes.Remove(vote.Identity);
-                Decide(effects);
+                OnVoteGranted(vote, effects);
                 break;
             case VoteMissed or VoteOverdue:
-                _wait.Handle(input.Event, View?.Id);
-                Decide(effects);
+                OnVoteMissing(input, effects);
                 break;
             case ElectorateEstablished established when established.View == View?.Id:
                 Quorum = Quorum?.After(established.Electorate);
                 break;
             case AllSeen seen:
-                // AllSeen may arrive before the Install of the view that it refers to.
-                if (seen.View.CompareTo(_allSeenIn) > 0) _allSeenIn = seen.View;
-                Decide(effects);
+                OnAllSeen(seen, effects);
                 break;
             case NodesKnownOff off:
                 OnNodesKnownOff(off, effects);
                 break;
+            case ElectorateEstablished or VoteGranted or VotesChanged:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         Invariant.That(!IsWaiting || (_waitForAll && !IsQuorate), _waitForAll, IsQuorate, View);
+    }
+
+    private void OnRivalsChanged(RivalsChanged rivals, Effects effects)
+    {
+        _rivals = rivals;
+        Decide(effects);
+    }
+
+    private void OnVoteGranted(VoteGranted vote, Effects effects)
+    {
+        _missingVotes.Remove(vote.Identity);
+        Decide(effects);
+    }
+
+    private void OnVoteMissing(in Input input, Effects effects)
+    {
+        _wait.Handle(input.Event, View?.Id);
+        Decide(effects);
+    }
+
+    private void OnAllSeen(AllSeen seen, Effects effects)
+    {
+        // AllSeen may arrive before the Install of the view that it refers to.
+        if (seen.View.CompareTo(_allSeenIn) > 0) _allSeenIn = seen.View;
+        Decide(effects);
     }
 
     public void Describe(StateText state)

@@ -60,6 +60,18 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             case AttachDue due when _decided is { Quorate: true, View: var view } && view.Id == due.View:
                 Repeat(view, due, effects);
                 break;
+            case AttachDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case LookDue:
+                // The timer only causes a step, which ends with the check below.
+                break;
+            case DiskAsked or NodesKnownOff or VotesChanged:
+                // Handled before the switch, or only of use on a remote node.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _reported.Nodes).IsEmpty)

@@ -87,8 +87,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 OnAttach(attach.View, effects);
                 break;
             case ConnectivityChanged changed:
-                _connectivity = changed.Connectivity;
-                Check(isStuck: false, effects);
+                OnConnectivityChanged(changed, effects);
                 break;
             case NodesDismissed dismissed:
                 _dismissed = dismissed.Nodes;
@@ -97,19 +96,44 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 Check(isStuck: true, effects);
                 break;
             case Reconfigured changed:
-                configuration = changed.Next;
-                Check(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
+                OnReconfigured(changed, effects);
                 break;
             case DetachedTooLong due when View is { } view && due.View == view.Id:
                 OnDetachedTooLong(view, effects);
                 break;
             case DiskAsked:
-                if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
-                effects.Raise(DiskAnswered.Instance);
+                OnDiskAsked(effects);
+                break;
+            case DetachedTooLong or PeerStuck:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case NodesKnownOff or QuorumDecided or VotesChanged:
+                // Only of use on a member.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
                 break;
         }
 
         Invariant.That(View is null || View.Id == Last && View.Remotes.Contains(self));
+    }
+
+    private void OnConnectivityChanged(ConnectivityChanged changed, Effects effects)
+    {
+        _connectivity = changed.Connectivity;
+        Check(isStuck: false, effects);
+    }
+
+    private void OnReconfigured(Reconfigured changed, Effects effects)
+    {
+        configuration = changed.Next;
+        Check(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
+    }
+
+    private void OnDiskAsked(Effects effects)
+    {
+        if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
+        effects.Raise(DiskAnswered.Instance);
     }
 
     public void Describe(StateText state) => state.Add("attached to", View?.ToString() ?? "none");

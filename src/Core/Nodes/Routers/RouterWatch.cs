@@ -64,15 +64,23 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
                 OnPingReply(input.Now, reply, effects);
                 break;
             case WatchRouters watch:
-                _watchers.Add(watch.Call);
-                effects.Answer(watch.Call, All(input.Now), isLast: false);
+                OnWatchRouters(input.Now, watch, effects);
                 break;
             case CallEnded ended:
                 _watchers.Remove(ended.Call);
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         Invariant.That(_isArmed || _routers.Length == 0);
+    }
+
+    private void OnWatchRouters(Instant now, WatchRouters watch, Effects effects)
+    {
+        _watchers.Add(watch.Call);
+        effects.Answer(watch.Call, All(now), isLast: false);
     }
 
     public void Describe(StateText state)

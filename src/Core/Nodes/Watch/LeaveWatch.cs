@@ -78,8 +78,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 OnStepFinished(finish, effects);
                 break;
             case CallEnded ended:
-                _others?.Remove(ended.Call, effects);
-                Remove((node.Self, ended.Call), effects);
+                OnCallEnded(ended, effects);
                 break;
             case LeaveWatched watched:
                 Receive(input.From, watched.View, watched, effects);
@@ -96,9 +95,21 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             case Departing:
                 Send(LeaveStep.Completed, effects);
                 break;
+            case LeaveStepOverdue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         Invariant.That((_timeout is null) == (_awaited.Count == 0));
+    }
+
+    private void OnCallEnded(CallEnded ended, Effects effects)
+    {
+        _others?.Remove(ended.Call, effects);
+        Remove((node.Self, ended.Call), effects);
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", Watchers);

@@ -43,6 +43,9 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
             case CallEnded ended:
                 _watchers.Remove(ended.Call);
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 

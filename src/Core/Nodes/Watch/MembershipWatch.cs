@@ -60,6 +60,12 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
             case Departing:
                 OnDeparting(effects);
                 break;
+            case QuorumDecided:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 

@@ -25,6 +25,9 @@ internal sealed class QuorumWatch : IComponent
             case GetQuorum request:
                 effects.Answer(request.Call, new QuorumExplanation(request.Host.Stack, _decided).Report());
                 break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 }

@@ -141,8 +141,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnStarted(input.Now, started, effects);
                 break;
             case ClusterIdentified identified:
-                _cluster = identified.Cluster;
-                PollAfter(TimeSpan.Zero, effects);
+                OnClusterIdentified(identified, effects);
                 break;
             case Reconfigured:
                 Configure(input.Now, effects);
@@ -175,26 +174,53 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnPollDue(input.Now, effects);
                 break;
             case ClaimRetryDue:
-                _isRetryArmed = false;
-                Poll(input.Now, effects);
+                OnClaimRetryDue(input.Now, effects);
                 break;
             case HeuristicsDue due:
                 Heuristics.OnDue(due, effects);
                 break;
             case HeuristicsReply reply:
-                Heuristics.OnReply(reply, effects);
-                Poll(input.Now, effects);
+                OnHeuristicsReply(input.Now, reply, effects);
                 break;
             case Reply reply:
-                OnReply(input.Now, reply, effects);
-                ReportWarning(effects);
+                OnWitnessReply(input.Now, reply, effects);
                 break;
             case VoteRelayed vote:
                 OnVote(vote, effects);
                 break;
+            case PortClosed:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_missedAt is { } at && (input.Now >= at || IsRefused)) Miss(effects);
+    }
+
+    private void OnWitnessReply(Instant now, Reply reply, Effects effects)
+    {
+        OnReply(now, reply, effects);
+        ReportWarning(effects);
+    }
+
+    private void OnClusterIdentified(ClusterIdentified identified, Effects effects)
+    {
+        _cluster = identified.Cluster;
+        PollAfter(TimeSpan.Zero, effects);
+    }
+
+    private void OnClaimRetryDue(Instant now, Effects effects)
+    {
+        _isRetryArmed = false;
+        Poll(now, effects);
+    }
+
+    private void OnHeuristicsReply(Instant now, HeuristicsReply reply, Effects effects)
+    {
+        Heuristics.OnReply(reply, effects);
+        Poll(now, effects);
     }
 
     public void Describe(StateText state)

@@ -81,12 +81,10 @@ internal sealed class Detachments(OffKnowledge off)
         switch (input.Event)
         {
             case ResourcesLeftRunning left:
-                _announced = left.Instances;
-                Announce(off.View?.Nodes ?? NodeSet.Empty, effects);
+                OnResourcesLeftRunning(left, effects);
                 break;
             case LeaseChanged { IsHeld: true }:
-                _hasHeldLease = true;
-                Reattach(effects);
+                OnLeaseHeld(effects);
                 break;
             case DetachAnnounced announced when off.View is { } view && IsFromMember(input.From, announced.View):
                 OnAnnounced(input.From, announced, view, effects);
@@ -95,6 +93,18 @@ internal sealed class Detachments(OffKnowledge off)
                 OnStored(input.From, view, effects);
                 break;
         }
+    }
+
+    private void OnResourcesLeftRunning(ResourcesLeftRunning left, Effects effects)
+    {
+        _announced = left.Instances;
+        Announce(off.View?.Nodes ?? NodeSet.Empty, effects);
+    }
+
+    private void OnLeaseHeld(Effects effects)
+    {
+        _hasHeldLease = true;
+        Reattach(effects);
     }
 
     public void OnQuorumDecided(View view, Effects effects)

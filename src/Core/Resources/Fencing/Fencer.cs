@@ -123,23 +123,19 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _attempts.OnWanted(input.Now, wanted, effects);
                 break;
             case RemovedNodesLost lost:
-                _attempts.Removed = lost.Nodes;
-                _attempts.Reconcile(input.Now, effects);
+                OnRemovedNodesLost(input.Now, lost, effects);
                 break;
             case NodeDeparted departed:
-                _rate.Forgive(departed.Node);
-                _off.OnNodeDeparted(departed, effects);
+                OnNodeDeparted(departed, effects);
                 break;
             case PeerLeft left:
-                _rate.Forgive(left.Node);
-                _off.OnPeerLeft(left, effects);
+                OnPeerLeft(left, effects);
                 break;
             case PeerCheckDue:
                 _off.Stale.OnDue(effects);
                 break;
             case PowerReply reply when _off.Stale.IsAnsweredBy(reply):
-                _off.OnPeerChecked(reply, effects);
-                _attempts.Reconcile(input.Now, effects);
+                OnPeerChecked(input.Now, reply, effects);
                 break;
             case SelfFencingChanged or AdmissionReport or AdmissionStored or AdmissionOverdue:
                 _admission.Handle(input);
@@ -160,8 +156,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 OnCorrected(input.Now, corrected.Cluster, effects);
                 break;
             case StorageChanged storage:
-                if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
-                _admission.Handle(input);
+                OnStorageChanged(input, storage);
                 break;
             case NodesKeptOut keptOut:
                 _attempts.OnNodesKeptOut(keptOut);
@@ -237,8 +232,7 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
                 _absences.OnDue(due, _off.KnownOff, _off.IsQuorate, effects);
                 break;
             case SteadyDue due when _rate.HasPassed(input.Now, due.Node):
-                _rate.Forgive(due.Node);
-                _attempts.Report(effects);
+                OnSteadyDue(due, effects);
                 break;
             case OrdersDue:
                 _orders.OnDue(effects);
@@ -255,6 +249,12 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
             case HeldTooLong { Held: PowerCall call }:
                 Report(input.Now, _execution.OnHeld(input.Now, call), effects);
                 break;
+            case NoticesDue or SteadyDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         _reboots.Check(input.Now, effects);
@@ -265,6 +265,42 @@ public sealed class Fencer : IFencing, IDescribed, IInspected
         Invariant.That(!KnownOff.Contains(_self));
         // The resource manager recovers nothing until it has the fencing state for its own view.
         Invariant.That(_off.View is null || _attempts.LastReported.View == _off.View.Id);
+    }
+
+    private void OnRemovedNodesLost(Instant now, RemovedNodesLost lost, Effects effects)
+    {
+        _attempts.Removed = lost.Nodes;
+        _attempts.Reconcile(now, effects);
+    }
+
+    private void OnNodeDeparted(NodeDeparted departed, Effects effects)
+    {
+        _rate.Forgive(departed.Node);
+        _off.OnNodeDeparted(departed, effects);
+    }
+
+    private void OnPeerLeft(PeerLeft left, Effects effects)
+    {
+        _rate.Forgive(left.Node);
+        _off.OnPeerLeft(left, effects);
+    }
+
+    private void OnPeerChecked(Instant now, PowerReply reply, Effects effects)
+    {
+        _off.OnPeerChecked(reply, effects);
+        _attempts.Reconcile(now, effects);
+    }
+
+    private void OnStorageChanged(in Input input, StorageChanged storage)
+    {
+        if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
+        _admission.Handle(input);
+    }
+
+    private void OnSteadyDue(SteadyDue due, Effects effects)
+    {
+        _rate.Forgive(due.Node);
+        _attempts.Report(effects);
     }
 
     public void Describe(StateText state)

@@ -143,8 +143,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.OnScoresOverdue(overdue, effects);
                 break;
             case Started started:
-                _watch.Begin(input.Now, started);
-                OnStarted(started, effects);
+                OnStarted(input.Now, started, effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -156,12 +155,10 @@ public sealed class Executor : IInstantiation, IDescribed
                 _watch.Step(input, effects);
                 break;
             case HeldTooLong { Held: AgentCall call } when _resources.Awaiting(call.Id) is { } resource:
-                _calls.OnHeld(resource, call, effects);
-                OnAgentFree(resource, effects);
+                OnCallHeld(resource, call, effects);
                 break;
             case NodeLeaving leaving:
-                _detach.OnNodeLeaving(leaving, effects);
-                _alone.OnNodeLeaving(leaving);
+                OnNodeLeaving(leaving, effects);
                 break;
             case AdmissionChanged changed:
                 _resources.OnAdmissionChanged(changed, effects);
@@ -170,12 +167,10 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.OnLeaseChanged(changed, effects);
                 break;
             case StorageChanged changed:
-                _resources.OnStorageChanged(changed, effects);
-                _alone.OnStorageChanged(effects);
+                OnStorageChanged(changed, effects);
                 break;
             case CareChanged care:
-                OnCareChanged(care, effects);
-                _resources.Resume(effects);
+                ApplyCareAndResume(care, effects);
                 break;
             case FailuresRecalled recalled:
                 _resources.Recall(recalled, effects);
@@ -211,8 +206,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _reconciler.OnStopOrphan(order, effects);
                 break;
             case ProbesWanted wanted when _resources.IsFromCoordinator(input.From, wanted.View):
-                _reconciler.ProbeRegained(_resources.Care, wanted.CareOn(_resources), effects);
-                effects.Send(input.From, new ProbesBegun(wanted.View, wanted.Round));
+                OnProbesWanted(input.From, wanted, effects);
                 break;
             case ProbesDue due:
                 _calls.OnProbesDue(due, effects);
@@ -235,14 +229,51 @@ public sealed class Executor : IInstantiation, IDescribed
             case StopAgainDue due:
                 _stops.OnStopAgainDue(due, effects);
                 break;
+            case LevelAdopted:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         _stops.Advance(effects);
         _detach.AfterStep(effects);
     }
 
-    private void OnStarted(Started started, Effects effects)
+    private void ApplyCareAndResume(CareChanged care, Effects effects)
     {
+        OnCareChanged(care, effects);
+        _resources.Resume(effects);
+    }
+
+    private void OnCallHeld(LocalResource resource, AgentCall call, Effects effects)
+    {
+        _calls.OnHeld(resource, call, effects);
+        OnAgentFree(resource, effects);
+    }
+
+    private void OnNodeLeaving(NodeLeaving leaving, Effects effects)
+    {
+        _detach.OnNodeLeaving(leaving, effects);
+        _alone.OnNodeLeaving(leaving);
+    }
+
+    private void OnStorageChanged(StorageChanged changed, Effects effects)
+    {
+        _resources.OnStorageChanged(changed, effects);
+        _alone.OnStorageChanged(effects);
+    }
+
+    private void OnProbesWanted(NodeId from, ProbesWanted wanted, Effects effects)
+    {
+        _reconciler.ProbeRegained(_resources.Care, wanted.CareOn(_resources), effects);
+        effects.Send(from, new ProbesBegun(wanted.View, wanted.Round));
+    }
+
+    private void OnStarted(Instant now, Started started, Effects effects)
+    {
+        _watch.Begin(now, started);
         Invariant.That(_resources.View is null);
         _resources.Restore(started);
         _alone.HasStoodDown = started.HasStoodDown;

@@ -48,6 +48,12 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
             case AttributesChanged { IsCurrent: true } changed when !_hasRecalled:
                 Recall(changed, effects);
                 break;
+            case AttributesChanged:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
     }
 

@@ -163,8 +163,7 @@ internal sealed class ManagerComponent : IComponent
                 _coordinator.Grants.OnHandover(input.Event, effects);
                 break;
             case ReturnAnnounced or ReturnOverdue:
-                _coordinator.Grants.Returning.Handle(input.From, input.Event);
-                _coordinator.InvalidatePlan();
+                OnReturnEvent(input);
                 break;
             case QuorumEnding ending:
                 _leaveCommands.OnQuorumEnding(input.From, ending, effects);
@@ -176,8 +175,7 @@ internal sealed class ManagerComponent : IComponent
                 _leaveCommands.LeaveAlone(required.Restarts, effects);
                 break;
             case LaggingNodesChanged lagging:
-                _coordinator.Lagging = lagging.Nodes;
-                _coordinator.InvalidatePlan();
+                OnLaggingNodesChanged(lagging);
                 break;
             case RollCall call:
                 _leaveCommands.OnRollCall(input.From, call, effects);
@@ -214,8 +212,7 @@ internal sealed class ManagerComponent : IComponent
                 _coordinator.History?.OnDue(due, effects);
                 break;
             case NodesDraining draining:
-                _coordinator.Draining = draining.Nodes;
-                _coordinator.InvalidatePlan();
+                OnNodesDraining(draining);
                 break;
             case RemovalConsidered considered:
                 _removals.OnConsidered(considered, effects);
@@ -251,10 +248,33 @@ internal sealed class ManagerComponent : IComponent
                 _coordinator.OnStateChanged(input.Event);
                 break;
             default:
-                _coordinator.Departure.Handle(input);
-                _readiness.Step(input, effects);
+                ForwardToObservers(input, effects);
                 break;
         }
+    }
+
+    private void OnReturnEvent(in Input input)
+    {
+        _coordinator.Grants.Returning.Handle(input.From, input.Event);
+        _coordinator.InvalidatePlan();
+    }
+
+    private void OnLaggingNodesChanged(LaggingNodesChanged lagging)
+    {
+        _coordinator.Lagging = lagging.Nodes;
+        _coordinator.InvalidatePlan();
+    }
+
+    private void OnNodesDraining(NodesDraining draining)
+    {
+        _coordinator.Draining = draining.Nodes;
+        _coordinator.InvalidatePlan();
+    }
+
+    private void ForwardToObservers(in Input input, Effects effects)
+    {
+        _coordinator.Departure.Handle(input);
+        _readiness.Step(input, effects);
     }
 
     /// <summary>Does the work that any input may have made due, such as planning. Runs once after each step.</summary>

@@ -118,12 +118,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 OnStarted(started);
                 break;
             case QuorumDecided decided:
-                _standings.OnView(decided.View);
-                OnQuorumDecided(decided.WithRemotes());
+                OnViewDecided(decided);
                 break;
             case FencingChanged changed:
-                _standings.OnReport(changed.Standings);
-                _detached = changed.Detached.Nodes;
+                OnFencingChanged(changed);
                 break;
             case TicketsIdle idle:
                 OnTicketsIdle(idle, effects);
@@ -158,9 +156,27 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             case TicketTimer timer when timer.Due == _timerAt:
                 _timerAt = default;
                 break;
+            case SiteClosing or TicketTimer:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_tickets.Count + _raised.Length > 0 || _closing is not null) Advance(effects);
+    }
+
+    private void OnViewDecided(QuorumDecided decided)
+    {
+        _standings.OnView(decided.View);
+        OnQuorumDecided(decided.WithRemotes());
+    }
+
+    private void OnFencingChanged(FencingChanged changed)
+    {
+        _standings.OnReport(changed.Standings);
+        _detached = changed.Detached.Nodes;
     }
 
     private SiteTicket? Find(string id) => _tickets.Find(each => each.Id == id);

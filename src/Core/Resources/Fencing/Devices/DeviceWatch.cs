@@ -86,8 +86,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 OnViewInstalled(installed.View, effects);
                 break;
             case DevicesDue due when due.View == _view?.Id:
-                AskInTurn(due.Round, effects);
-                effects.After(Interval, due with { Round = due.Round + 1 });
+                OnDevicesDue(due, effects);
                 break;
             case PowerReply reply:
                 OnReply(input.Now, reply, effects);
@@ -110,7 +109,19 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             case TestDevices test:
                 OnTest(test, effects);
                 break;
+            case DevicesDue or RecheckDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
+    }
+
+    private void OnDevicesDue(DevicesDue due, Effects effects)
+    {
+        AskInTurn(due.Round, effects);
+        effects.After(Interval, due with { Round = due.Round + 1 });
     }
 
     private void OnViewInstalled(View view, Effects effects)

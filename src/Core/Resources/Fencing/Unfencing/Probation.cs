@@ -89,8 +89,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
                 OnConnectivityChanged(now, connectivity);
                 break;
             case QuorumDecided decided:
-                if (!decided.Quorate) NoteLoss(now, configuration.MemberNodes);
-                _decided = decided;
+                OnQuorumDecided(now, decided);
                 break;
             case Reconfigured changed:
                 configuration = changed.Next;
@@ -113,6 +112,12 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         }
 
         if (_record != Clean) SetTimer(effects);
+    }
+
+    private void OnQuorumDecided(Instant now, QuorumDecided decided)
+    {
+        if (!decided.Quorate) NoteLoss(now, configuration.MemberNodes);
+        _decided = decided;
     }
 
     private void OnConnectivityChanged(Instant now, Connectivity connectivity)

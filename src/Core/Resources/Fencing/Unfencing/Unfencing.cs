@@ -164,8 +164,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 OnViewInstalled(input.Now, installed.View, effects);
                 break;
             case AgentUnfences unfences:
-                _agentsOfPeers.Add(unfences.Agent);
-                Learn(effects);
+                OnAgentUnfences(unfences, effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -177,8 +176,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 CheckAgain(effects);
                 break;
             case JoinOverdue:
-                _isJoinOverdue = true;
-                Unfence(effects);
+                OnJoinOverdue(effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
@@ -193,8 +191,7 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 OnStorageUnused(effects);
                 break;
             case StorageRestart restart when _view is not null:
-                _restarts.OnAnnounced(input.From, restart.Life, _view, effects);
-                if (_view.Level >= FeatureLevel.Admission) effects.Send(input.From, new RestartAwaited(restart.Life));
+                OnStorageRestart(input.From, restart, _view, effects);
                 break;
             case RestartAwaited awaited when awaited.Incarnation == _view?.IncarnationOf(_self):
                 _aware += input.From;
@@ -206,8 +203,16 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
                 _restarts.OnOverdue(overdue, effects);
                 break;
             case RestartDue:
-                Invariant.That(_end is not null);
-                effects.Raise(_end);
+                EndIncarnation(effects);
+                break;
+            case AccessDue or AdmissionChanged:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            case ConnectivityChanged or NodeLeaving or ProbationDue:
+                // The probation handles these below.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
                 break;
         }
 
@@ -215,6 +220,30 @@ public sealed class Unfencing : IComponent, IDescribed, IInspected
         var wasHeld = _probation.HoldsStorage;
         _probation.Step(input, _reportedAccess, effects);
         if (wasHeld && !_probation.HoldsStorage && _isUnused) AwaitQuorum(effects);
+    }
+
+    private void OnAgentUnfences(AgentUnfences unfences, Effects effects)
+    {
+        _agentsOfPeers.Add(unfences.Agent);
+        Learn(effects);
+    }
+
+    private void OnJoinOverdue(Effects effects)
+    {
+        _isJoinOverdue = true;
+        Unfence(effects);
+    }
+
+    private void OnStorageRestart(NodeId from, StorageRestart restart, View view, Effects effects)
+    {
+        _restarts.OnAnnounced(from, restart.Life, view, effects);
+        if (view.Level >= FeatureLevel.Admission) effects.Send(from, new RestartAwaited(restart.Life));
+    }
+
+    private void EndIncarnation(Effects effects)
+    {
+        Invariant.That(_end is not null);
+        effects.Raise(_end);
     }
 
     private void OnStarted(Started started, Effects effects)

@@ -149,9 +149,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 _device.OnStopped(reply);
                 break;
             // All remaining events concern only a node that has a watchdog.
-            case not null when _watchdog is null:
+            case Event when _watchdog is null:
                 break;
-            case not null when _hasLeft:
+            case Event when _hasLeft:
                 // Do not feed the watchdog again: that would rearm it, and reset a machine that has left.
                 break;
             case LeaseGranted granted when granted.View == _decided?.View.Id && !_decided.View.Contains(input.From):
@@ -170,9 +170,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
                 Register(effects);
                 break;
             case LeaseDue due when due.Number == _number && (_decided?.Quorate == true || _pill is not null):
-                // If the last request got no lease, the lease is at risk, and no new action should start.
-                if (!_isFed) Hold(isHeld: false, effects);
-                AskForLease(effects);
+                RenewLease(effects);
                 break;
             case LeaseRepeatDue due when due.Number == _number && !_isFed:
                 SendRequest(effects);
@@ -190,12 +188,26 @@ public sealed class SelfFencing : IComponent, IDescribed, IInspected
             case DeclaredOff or ResetOverdue:
                 _device.Reset(effects);
                 break;
+            case Departing or DisarmDue or LeaseDue or LeaseRepeatDue:
+            case SpareLeaseDue:
+                // Outdated or irrelevant: the conditions above do not hold.
+                break;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                break;
         }
 
         if (_watchdog is not null) ReportReadiness(effects);
 
         // A lease lets resources start, so it must never be held without an armed watchdog.
         Invariant.That(!_isHeld || _isArmed);
+    }
+
+    private void RenewLease(Effects effects)
+    {
+        // If the last request got no lease, the lease is at risk, and no new action should start.
+        if (!_isFed) Hold(isHeld: false, effects);
+        AskForLease(effects);
     }
 
     public void Describe(StateText state)

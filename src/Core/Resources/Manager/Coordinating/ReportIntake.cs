@@ -21,16 +21,13 @@ internal sealed class ReportIntake(
                 snapshot.OnNodeReport(input.From, report, effects);
                 break;
             case MemberReport report when !view.IsHead:
-                if (view.IsFromCoordinator(input.From, report.View))
-                    decisions.ReceiveFromCoordinator(report.Operator, effects);
-                snapshot.OnMemberReport(input.From, report, effects);
+                OnReportAsNonCoordinator(input.From, report, effects);
                 break;
             case NodeReport report:
                 coordinator.OnNodeReport(input.From, report, effects);
                 break;
             case OrphanReport report when view.IsFromMember(input.From, report.View):
-                snapshot.Reports.Orphans.Apply(input.From, report);
-                if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
+                OnOrphanReport(input.From, report);
                 break;
             case ResourceReport report:
                 coordinator.OnResourceReport(input.From, report, effects);
@@ -57,6 +54,19 @@ internal sealed class ReportIntake(
                 coordinator.InvalidatePlan();
                 break;
         }
+    }
+
+    private void OnReportAsNonCoordinator(NodeId from, MemberReport report, Effects effects)
+    {
+        if (view.IsFromCoordinator(from, report.View))
+            decisions.ReceiveFromCoordinator(report.Operator, effects);
+        snapshot.OnMemberReport(from, report, effects);
+    }
+
+    private void OnOrphanReport(NodeId from, OrphanReport report)
+    {
+        snapshot.Reports.Orphans.Apply(from, report);
+        if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
     }
 
     private void OnMemberReportWanted(NodeId from, MemberReportWanted request, Effects effects)

@@ -61,12 +61,10 @@ internal sealed class Readiness(ManagerView view)
                 OnChecked(check);
                 break;
             case LeaseChanged lease:
-                _lacksLease = !lease.IsHeld;
-                Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
+                OnLeaseChanged(lease, effects);
                 break;
             case SelfFencingChanged fencing:
-                _isUnarmed = !fencing.IsReady;
-                Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
+                OnSelfFencingChanged(fencing, effects);
                 break;
             case StorageChanged storage:
                 Report(_own with { LacksStorage = storage.Access != StorageAccess.Open }, effects);
@@ -78,6 +76,18 @@ internal sealed class Readiness(ManagerView view)
                 OnReport(input.From, report);
                 break;
         }
+    }
+
+    private void OnLeaseChanged(LeaseChanged lease, Effects effects)
+    {
+        _lacksLease = !lease.IsHeld;
+        Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
+    }
+
+    private void OnSelfFencingChanged(SelfFencingChanged fencing, Effects effects)
+    {
+        _isUnarmed = !fencing.IsReady;
+        Report(_own with { LacksLease = _lacksLease || _isUnarmed }, effects);
     }
 
     /// <summary>Asks the members that have not reported in this view; true if there are none.</summary>

@@ -67,8 +67,7 @@ internal sealed class ClockComparison(ManagerView view)
         switch (input.Event)
         {
             case ClockComparisonWanted when !_isOn:
-                _isOn = true;
-                OnView(effects);
+                OnClockComparisonWanted(effects);
                 break;
             case ClockRoundDue due when due.After == _round.Number:
                 Ask(input.Now, due.Date, effects);
@@ -83,6 +82,12 @@ internal sealed class ClockComparison(ManagerView view)
                 if (input.Now - _round.At <= MaxRoundTrip) RecordOffset(input.From, report.Date - _round.Date, effects);
                 break;
         }
+    }
+
+    private void OnClockComparisonWanted(Effects effects)
+    {
+        _isOn = true;
+        OnView(effects);
     }
 
     private void OnClockRequest(ClockWanted request, Effects effects)

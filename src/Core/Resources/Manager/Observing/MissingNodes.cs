@@ -147,19 +147,28 @@ internal sealed class MissingNodes(ManagerView view)
             case ViewLasted lasted:
                 return OnViewLasted(input.Now, lasted, effects);
             case RestartsAwaited awaited:
-                _restarting = awaited.Nodes;
-                return false;
+                return OnRestartsAwaited(awaited);
             case NodesDismissed dismissed:
-                OnDismissed(dismissed);
-                return true;
+                return OnDismissed(dismissed);
             case DeadtimeOver over when over.Turn != _additions:
                 return false;
             default:
-                Invariant.That(input.Event is DeadtimeOver && _deadtimeRuns && !IsDeadtimeOver);
-                IsDeadtimeOver = true;
-                IsRegrouping = false;
-                return true;
+                return OnDeadtimeOver(input.Event);
         }
+    }
+
+    private bool OnRestartsAwaited(RestartsAwaited awaited)
+    {
+        _restarting = awaited.Nodes;
+        return false;
+    }
+
+    private bool OnDeadtimeOver(Event timer)
+    {
+        Invariant.That(timer is DeadtimeOver && _deadtimeRuns && !IsDeadtimeOver);
+        IsDeadtimeOver = true;
+        IsRegrouping = false;
+        return true;
     }
 
     /// <summary>
@@ -167,10 +176,11 @@ internal sealed class MissingNodes(ManagerView view)
     /// longer knows that they are off, and would power off a removed node (scenario
     /// <c>a-node-that-joins-again-holds-up-its-removal</c>).
     /// </summary>
-    private void OnDismissed(NodesDismissed dismissed)
+    private bool OnDismissed(NodesDismissed dismissed)
     {
         _dismissed = dismissed.Nodes;
         Missed -= dismissed.Nodes;
+        return true;
     }
 
     /// <summary>
