@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Ocf.Real;
 
-/// <summary>How the log of a node looks.</summary>
+/// <summary>The format of the lines in a node's log.</summary>
 public enum LogFormat
 {
     Text,
@@ -19,6 +19,8 @@ public enum LogFormat
 internal sealed class NodeLog : IDisposable
 {
     private const int MaxWaiting = 1024;
+
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// Whether standard error goes to the journal. <c>JOURNAL_STREAM</c> is inherited, so it counts only if it names
@@ -61,7 +63,7 @@ internal sealed class NodeLog : IDisposable
             _gate.Pulse();
         }
 
-        _writing.Join(TimeSpan.FromSeconds(1));
+        _writing.Join(CloseTimeout);
     }
 
     private void Add(string level, string kind, string text, LogFact? fact)
@@ -73,6 +75,7 @@ internal sealed class NodeLog : IDisposable
         _gate.Pulse();
     }
 
+    /// <summary>The loop of the writer thread. It ends when the log is closed and the queue is empty.</summary>
     private void WriteAll()
     {
         while (true)
@@ -107,7 +110,9 @@ internal sealed class NodeLog : IDisposable
         }
     }
 
-    /// <summary>The journal removes this prefix, and <c>journalctl -p err</c> selects by it.</summary>
+    /// <summary>
+    /// Returns the syslog priority prefix. The journal removes it, and <c>journalctl -p err</c> selects by it.
+    /// </summary>
     private static ReadOnlySpan<byte> PriorityOf(Line line) => line.Level switch
     {
         "error" => "<3>"u8,

@@ -6,11 +6,11 @@ namespace Ocf.Real;
 /// <summary>
 /// The event loop of a node, on its single thread. It reads the sockets itself. Disks and child processes have their
 /// own threads, but all input reaches the <see cref="NodeHost"/> through this loop, so the code that was simulated on
-/// one thread also runs on one.
+/// one thread also runs on one. A turn is one iteration of the loop; a step is the handling of one input in a turn.
 /// </summary>
 internal sealed class NodePump : IDisposable
 {
-    /// <summary>Datagrams that may wait; more are dropped and counted.</summary>
+    /// <summary>The most received messages that may be queued; more are dropped and counted.</summary>
     public const int MaxWaiting = 8192;
 
     /// <summary>
@@ -49,7 +49,7 @@ internal sealed class NodePump : IDisposable
     }
 
     /// <summary>
-    /// Called once on the node's thread when it ends by itself: the node gave up, or met a bug of ours.
+    /// Raised once on the node's thread if the loop ends by itself: the node halted, or an exception escaped.
     /// </summary>
     public event Action? Ended;
 
@@ -62,15 +62,17 @@ internal sealed class NodePump : IDisposable
     /// <summary>The guard that raises the process's priority when this thread is late; null if there is none.</summary>
     public PriorityGuard? Guard { get; init; }
 
-    /// <summary>The bug that ended this node, if one did.</summary>
+    /// <summary>The unhandled exception that ended this node; null if there was none.</summary>
     public Exception? Fault { get; private set; }
 
-    /// <summary>Whether the thread may run before ordinary ones, see <see cref="SporadicPriority"/>.</summary>
+    /// <summary>Whether the thread has realtime priority. See <see cref="SporadicPriority"/>.</summary>
     public bool IsRealtime { get; private set; }
 
     /// <summary>Datagrams refused because the node could not keep up.</summary>
     public long Refused => _mailbox.Refused;
 
+    /// <summary>Starts the node's thread.</summary>
+    /// <param name="ports">The ports that buffer their output, which the loop flushes in each turn.</param>
     /// <param name="start">Runs first on the node's thread; it starts the host.</param>
     public void Start(NodeHost host, IGathering[] ports, Action start)
     {
@@ -104,6 +106,7 @@ internal sealed class NodePump : IDisposable
 
     public bool IsCrowded() => _mailbox.ClientRequestCount >= MaxAsked;
 
+    /// <summary>Reports that the disk has made the writes up to this sequence number durable.</summary>
     public void PostDurable(long sequence) => _mailbox.PostDurable(sequence);
 
     /// <summary>Stops the thread after the current step. Queued work is discarded, as in a crash.</summary>
@@ -135,12 +138,12 @@ internal sealed class NodePump : IDisposable
         if (!_mailbox.IsStopping) Ended?.Invoke();
     }
 
-    /// <summary>Waits for something to do and does it. False when the pump is to stop.</summary>
+    /// <summary>Runs one turn: waits for input or a timer, handles what is ready, and flushes the output.</summary>
+    /// <returns>False if the loop must stop.</returns>
     private bool Turn(NodeHost host)
     {
-        // Compared as unsigned, the infinite timeout (-1) is the longest.
         var timeout = _clock.UntilNext();
-        foreach (var port in _ports) timeout = unchecked((int)Math.Min((uint)timeout, (uint)port.UntilDue));
+        foreach (var port in _ports) timeout = ShorterTimeout(timeout, port.UntilDue);
         Guard?.Expect(timeout);
         _mailbox.Wait(timeout);
         // Read the sockets even if a timer is due: a delayed node must receive its peers' packets before it judges them
@@ -163,6 +166,9 @@ internal sealed class NodePump : IDisposable
         TurnEnded?.Invoke();
         return true;
     }
+
+    /// <summary>Compares the timeouts as unsigned numbers, so that the infinite one (-1) is the longest.</summary>
+    private static int ShorterTimeout(int first, int second) => unchecked((int)Math.Min((uint)first, (uint)second));
 
     private void ServeClients(NodeHost host)
     {

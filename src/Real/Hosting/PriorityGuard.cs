@@ -4,7 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Ocf.Real;
 
 /// <summary>
-/// The process <c>ocf-priority</c>. It gives all threads of a node realtime priority while the node's thread is late.
+/// Starts and implements the helper process <c>ocf-priority</c>, called the guard. The node's thread keeps writing a
+/// deadline to shared memory. While that deadline is overdue, the guard gives all threads of the node realtime
+/// priority.
 /// </summary>
 /// <remarks>
 /// A garbage collection waits until each thread that was preempted in managed code has run again, and the runtime's
@@ -17,12 +19,12 @@ internal sealed partial class PriorityGuard : IDisposable
 
     private const string Name = "ocf-priority";
 
-    /// <summary>In milliseconds: how late the node's thread may be. Far below any token.</summary>
+    /// <summary>How late the node's thread may be, in milliseconds. It is far below any token timeout.</summary>
     private const int Tolerance = 20;
 
     /// <summary>
-    /// In milliseconds: how long the threads are raised, and then how long they are not. A thread with much work would
-    /// otherwise keep the node's thread waiting for a realtime slice, which is 100 ms.
+    /// How long the threads are boosted, and then how long they are not, in milliseconds. Without the pauses, a busy
+    /// thread would keep the node's thread waiting for a whole realtime slice, which is 100 ms.
     /// </summary>
     private const int Pulse = 5;
 
@@ -34,11 +36,14 @@ internal sealed partial class PriorityGuard : IDisposable
 
     private const long Never = long.MaxValue;
 
-    // The guard ends with the end of its input. Its output is a file that both processes map.
+    // The guard's standard descriptors. Its input is a pipe, and it exits when the node closes that pipe. Its output is
+    // the memory file with the deadline, which both processes map.
     private const int Input = 0;
     private const int Output = 1;
 
     private readonly SafePipeHandle _input;
+
+    /// <summary>The address of the shared deadline, a value of <see cref="Environment.TickCount64"/>.</summary>
     private readonly nint _deadline;
 
     private PriorityGuard(SafePipeHandle input, nint deadline)
@@ -48,9 +53,9 @@ internal sealed partial class PriorityGuard : IDisposable
     }
 
     /// <summary>Starts the guard of this process.</summary>
-    /// <param name="program">The file of <c>ocf</c>.</param>
-    /// <param name="failed">Is given the exit code, if the guard crashes or is killed.</param>
-    /// <exception cref="IOException">It cannot be started.</exception>
+    /// <param name="program">The path of the <c>ocf</c> executable.</param>
+    /// <param name="failed">Called with the exit code if the guard crashes or is killed.</param>
+    /// <exception cref="IOException">The guard cannot be started.</exception>
     public static PriorityGuard Start(string program, Action<int> failed)
     {
         // 1 MB (in hex) between two garbage collections keeps the process small.
@@ -75,25 +80,31 @@ internal sealed partial class PriorityGuard : IDisposable
 
         void Collect()
         {
-            if (ChildProcess.Collect(id) is ( > 0, not 0 and var status)) failed(ChildProcess.ExitCodeOf(status));
+            var (collectedId, status) = ChildProcess.Collect(id);
+            if (collectedId > 0 && status != 0) failed(ChildProcess.ExitCodeOf(status));
         }
     }
 
-    /// <summary>The guard's process. It ends at once where the system does not let it raise other threads.</summary>
+    /// <summary>
+    /// The entry point of the guard process. It exits at once if the system does not let it boost other threads.
+    /// </summary>
+    /// <param name="node">The process id of the node.</param>
     public static int Run(int node)
     {
         Libc.NameThread(Name);
         if (!Scheduling.TryRaiseAboveNodes()) return 0;
         _ = MemoryLock.Lock();
         var deadline = Map(Output);
-        for (var sleep = 0; Sleep(sleep);)
+        var sleep = 0;
+        while (Sleep(sleep))
         {
             sleep = (int)Math.Clamp(Marshal.ReadInt64(deadline) - Environment.TickCount64, 0, LongestSleep);
             if (sleep > 0) continue;
             var threads = ThreadsOf(node);
             threads.ForEach(Scheduling.Boost);
-            _ = Sleep(sleep = Pulse);
+            _ = Sleep(Pulse);
             threads.ForEach(Scheduling.EndBoost);
+            sleep = Pulse;
         }
 
         return 0;
@@ -106,6 +117,7 @@ internal sealed partial class PriorityGuard : IDisposable
 
     public void Dispose() => _input.Dispose();
 
+    /// <summary>Sleeps by polling the input pipe, which becomes ready only when the node closes it.</summary>
     /// <returns>False if the node has ended.</returns>
     private static bool Sleep(int milliseconds) =>
         Libc.Poll([new Libc.PollEntry { Descriptor = Input, Wanted = Libc.Readable }], count: 1, milliseconds) <= 0;
@@ -114,8 +126,8 @@ internal sealed partial class PriorityGuard : IDisposable
     {
         try
         {
-            // The /proc of another PID namespace has other ids, so verify each thread; no other process's may be
-            // raised.
+            // If /proc belongs to another PID namespace, it lists other ids. Signal 0 verifies that each thread belongs
+            // to the node, so that no thread of another process is boosted.
             return [.. from folder in Directory.GetDirectories($"/proc/{process}/task")
                        let thread = int.Parse(Path.GetFileName(folder))
                        where SignalThread(process, thread, signal: 0) == 0

@@ -4,11 +4,12 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The node's clock (<see cref="LeaseClock"/>), which began when the process did, and its timers. Used by the node's
-/// own thread only.
+/// The real clock and timer queue of a node. Time is read from <see cref="LeaseClock"/>, and counts from the creation
+/// of this object. Only the node's own thread uses it.
 /// </summary>
 public sealed class RealClock : IClock
 {
+    /// <summary>Stale timers are not removed while the queue has fewer timers than this.</summary>
     private const int FewTimers = 1024;
 
     /// <summary>
@@ -19,6 +20,8 @@ public sealed class RealClock : IClock
 
     private readonly TimeProvider _time;
     private readonly long _began;
+
+    // Ordered by due time in ticks. Timers that are due together fire in the order in which they were set.
     private PriorityQueue<(int Component, Alarm Timer), (long Due, long Order)> _timers = new();
     private long _order;
     private int _sweepAt = FewTimers;
@@ -38,7 +41,7 @@ public sealed class RealClock : IClock
 
     public long Date => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
-    /// <summary>The longest that a timer came late: how starved this node has been, for its status.</summary>
+    /// <summary>The longest delay with which a timer has fired. It shows how starved of CPU the node was.</summary>
     public TimeSpan WorstLateness { get; private set; }
 
     /// <summary>How many timers are set.</summary>
@@ -60,7 +63,7 @@ public sealed class RealClock : IClock
     }
 
     /// <summary>
-    /// Fires what is due now; what becomes due meanwhile waits for the next turn, after the messages.
+    /// Fires the timers that are due now. Those that become due meanwhile wait for the next turn, after the messages.
     /// </summary>
     internal void Fire(NodeHost host)
     {

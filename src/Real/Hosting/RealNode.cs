@@ -13,10 +13,10 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>The paths, addresses and other machine-specific settings with which a node runs.</summary>
-/// <param name="DataDirectory">Its durable records; no two nodes share one.</param>
-/// <param name="AgentRoot">The installation's directory of resource agents (OCF_ROOT).</param>
+/// <param name="DataDirectory">The directory of the node's durable records; no two nodes share one.</param>
 internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, ClusterKey Key)
 {
+    /// <summary>The installation's directory of resource agents (OCF_ROOT).</summary>
     public string AgentRoot { get; init; } = AgentHost.DefaultRoot;
 
     /// <summary>The path of the local socket, as passed to agents.</summary>
@@ -34,7 +34,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     /// <summary>Remembers the addresses of arbiters.</summary>
     public HostNames Hosts { get; init; } = new(dataDirectory: null);
 
-    /// <summary>The clock of its timers and of its network.</summary>
+    /// <summary>The clock for the node's timers and its network.</summary>
     public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
     /// <summary>The program of <see cref="DiskProcess"/>; null if this process uses shared disks itself.</summary>
@@ -53,7 +53,10 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
 /// <summary>Why a node ended by itself.</summary>
 internal enum NodeEnd
 {
+    /// <summary>The store failed, or the host halted itself.</summary>
     Store,
+
+    /// <summary>An exception escaped on the node's thread.</summary>
     Bug,
 }
 
@@ -75,6 +78,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         "key-file-unusable", "the next start of Ocf would fail: {fault}",
         "copy the key file from another node, with the mode 600") { Form = FindingForm.Clause };
 
+    /// <summary>The product's version, without the commit id that follows the '+'.</summary>
     private static readonly string Version = (typeof(RealNode).Assembly
         .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown").Split('+')[0];
 
@@ -118,6 +122,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         Pump.TurnEnded += _disk.Submit;
         _space = new SpaceWatch(Reserve, Pump.PostCommand);
         _sharedDisks = place.DiskProgram is { } program ? new SharedDisks(program, place.DataDirectory) : null;
+        // The files that are created below may need the reserved space if the disk is full.
         using var loan = Reserve.Lend();
         var notes = new ChildNotes(place.DataDirectory);
         EndedLeftovers = notes.KillLeftovers();
@@ -145,7 +150,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         {
             Time = place.Time, Hosts = place.Hosts, Disks = _sharedDisks,
         };
-        _bootNotes = place.Socket == "" ? null : new(place.Socket, Codec) { Failed = why => events?.OnNotesLost(why) };
+        _bootNotes = OpenBootNotes(place, events);
         _host = CreateHost(place);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         Pump.Ended += () =>
@@ -168,10 +173,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// </summary>
     public ClusterConfiguration Configuration => Stack.Context.Configuration;
 
-    /// <summary>Its components. Read them on the node's thread only, through <see cref="AskAsync"/>.</summary>
+    /// <summary>The node's components. Read them only on its thread, through <see cref="AskAsync"/>.</summary>
     public Stack Stack { get; }
 
-    /// <summary>Decodes the messages of its components.</summary>
+    /// <summary>Encodes and decodes the messages of the node's components.</summary>
     public Codec Codec { get; }
 
     public NodePump Pump { get; }
@@ -201,27 +206,25 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     public StoreMigration Migration { get; }
 
-    /// <summary>Agents of the last incarnation that still ran, and were killed.</summary>
+    /// <summary>The number of agents of the previous incarnation that were still running, and were killed.</summary>
     public int EndedLeftovers { get; }
 
     public long Steps => _host.Steps;
 
     public void Start()
     {
-        // The host's start is queued first, before anything that the network receives.
         var incarnation = Incarnations.ByClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         // An incarnation must not begin within the time unit of its own number, or the next one could get the same
         // number.
         if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.Unit);
+        // The host's start is queued first, before anything that the network receives.
         Pump.Start(_host, [Clients, Network], () => _host.Start(
             _disk.Recovered, incarnation, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
-        if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
-            Pump.PostCommand(new HistoryWanted());
-        if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(ClockComparisonWanted))))
-            Pump.PostCommand(new ClockComparisonWanted());
+        if (IsCommandHandled(typeof(HistoryWanted))) Pump.PostCommand(new HistoryWanted());
+        if (IsCommandHandled(typeof(ClockComparisonWanted))) Pump.PostCommand(new ClockComparisonWanted());
         Network.Start(Pump.Poller);
         _carrier.Start();
-        if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(DiskMeasured)))) _space.Start();
+        if (IsCommandHandled(typeof(DiskMeasured))) _space.Start();
     }
 
     /// <summary>
@@ -268,6 +271,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// Checks the configured parameters against the agents' meta-data. This takes a while, so it is done when the node
     /// is already running. Returns the faults, or none if the configuration has changed meanwhile.
     /// </summary>
+    /// <param name="doubt">Receives warnings about parameters that may still work.</param>
     public async Task<IReadOnlyList<string>> CheckParametersAsync(Action<string> doubt)
     {
         var before = Missing;
@@ -275,15 +279,17 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var faults = await _agents.FindWrongParametersAsync(
                 doubt, (resource, agent) => timeouts.Add(MachineNotices.OfStopTimeout(resource, agent)))
             .ConfigureAwait(false);
-        if (!ReferenceEquals(before, Missing)) return []; // Another configuration has come meanwhile.
+        // ApplyConfiguration replaces the list Missing, so another list means that the configuration has changed.
+        if (!ReferenceEquals(before, Missing)) return [];
         ShortTimeouts = [.. timeouts.OfType<Finding>()];
-        return WrongParameters = faults;
+        WrongParameters = faults;
+        return faults;
     }
 
     void IClusterFile.Ask(int component, ConfigurationCall call) => ClusterFile?.Ask(component, call);
 
     /// <summary>Applies a new configuration, between two steps.</summary>
-    /// <param name="addresses">Null if no node has another address.</param>
+    /// <param name="addresses">The new addresses; null if no node's address has changed.</param>
     public void ApplyConfiguration(ClusterConfiguration next, NodeAddresses? addresses)
     {
         _agents.ApplyConfiguration(next);
@@ -306,7 +312,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next) =>
         _agents.FindReloadableAsync(next);
 
-    /// <summary>That configuration with what its fence agents declare. See <see cref="AgentScopes"/>.</summary>
+    /// <summary>
+    /// Returns the configuration completed with what its fence agents declare. See <see cref="AgentScopes"/>.
+    /// </summary>
     public Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next) => _power.ScopeAsync(next, Configuration);
 
     /// <inheritdoc cref="FenceRunner.FindMisjudgedAsync"/>
@@ -332,7 +340,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _commands.ForgetBoot();
     }
 
-    /// <summary>Ends this incarnation as a crash does: what waits is forgotten, only what is durable stays.</summary>
+    /// <summary>Ends this incarnation as a crash does: queued work is lost, and only durable data remains.</summary>
     public void Dispose()
     {
         Interlocked.Exchange(ref _ended, 1);
@@ -347,6 +355,15 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _space.Dispose();
         _bootNotes?.Dispose();
         _disk.Dispose();
+    }
+
+    private bool IsCommandHandled(Type commandType) => Stack.Kinds.Any(kind => kind.Commands.Contains(commandType));
+
+    /// <summary>Returns null for a node without a local socket, whose path locates the notes.</summary>
+    private BootNotesFile? OpenBootNotes(RealNodePlace place, NodeEvents? events)
+    {
+        if (place.Socket == "") return null;
+        return new BootNotesFile(place.Socket, Codec) { Failed = why => events?.OnNotesLost(why) };
     }
 
     private AgentHost CreateAgentHost(ClusterConfiguration configuration, RealNodePlace place)
@@ -376,7 +393,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
     }
 
-    /// <summary>Agents on other nodes find the promoted instance by this, also while this node is slow.</summary>
+    /// <summary>
+    /// Publishes in a node attribute whether a resource is promoted here. Agents on other nodes find the promoted
+    /// instance by that attribute, even while this node is slow.
+    /// </summary>
     private void PublishRole(Resource resource, bool isPromoted)
     {
         var name = AttributeName.Promoted(Configuration.NameOf(Self), resource.Id);
@@ -410,12 +430,14 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     private void Move(NodeAddresses addresses, TimingOptions next)
     {
+        // The old addresses stay in use until every node can have switched, under the slower of the two timings.
         var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
         Network.Move(addresses, slower.TakeUp, Pump.Poller);
         _endPoints = addresses.EndPoints;
         if (_carrier.Addresses.SequenceEqual(OwnAddresses(addresses.EndPoints))) return;
         _carrier.Dispose();
-        Pump.PostCommand(new CarrierChanged(IsUp: true)); // A new watch tells only of a loss.
+        // A new watch assumes that the carrier is up, and reports only changes from there.
+        Pump.PostCommand(new CarrierChanged(IsUp: true));
         _carrier = WatchCarrier(addresses.EndPoints);
         _carrier.Start();
     }

@@ -4,18 +4,22 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// A mistyped agent would stop a running resource, or disable a fence device. So a node objects if it has the present
-/// agent and lacks the new one. If it lacks both, the resource or device is meant for other nodes.
+/// Checks a configuration change for agents that are replaced by ones which this node lacks. A mistyped agent would
+/// stop a running resource, or disable a fence device. So a node objects if it has the current agent and lacks the new
+/// one. If it lacks both, the resource or device is meant for other nodes.
 /// </summary>
 internal sealed class ReplacedAgents(AgentHost agents, FenceRunner power)
 {
-    /// <summary>The first objection; null if there is none.</summary>
+    /// <summary>Returns a message about the first new agent that is missing; null if there is none.</summary>
     public async Task<string?> FindMissingAsync(ClusterConfiguration now, ClusterConfiguration next)
     {
         var devices = now.Fencing.Join(next.Fencing, each => each.Id, each => each.Id, (old, device) => (old, device));
         foreach (var (old, device) in devices)
-            if (old.Agent != device.Agent && power.WhyNotUsable(old) is null && power.WhyNotUsable(device) is { } why)
-                return why;
+        {
+            var replacesUsableAgent = old.Agent != device.Agent && power.WhyNotUsable(old) is null;
+            if (replacesUsableAgent && power.WhyNotUsable(device) is { } why) return why;
+        }
+
         var replaced =
             from old in now.Resources
             join resource in next.Resources on old.Id equals resource.Id
@@ -31,6 +35,7 @@ internal sealed class ReplacedAgents(AgentHost agents, FenceRunner power)
     {
         if (AgentName.TryParse(agent) is not { } name || agents.WhyNotRunnable(name) is not null) return false;
         if (!name.IsService) return true;
+        // Whether a system service is installed shows only when it is validated.
         var run = await agents.RunAsync(new AgentInvocation(name, name.Type, "validate-all", AgentHost.DefaultTimeout));
         return !run.HasExited(AgentVerdict.NotInstalled);
     }

@@ -3,11 +3,12 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>The result of checking the files on this machine that hold parameters, as messages.</summary>
+/// <summary>The problems of the local files that hold agent parameters, as messages for the operator.</summary>
 /// <param name="Unusable">Resources and fence devices that lack the file of a parameter.</param>
 /// <param name="Exposed">Files with a password that every user can read.</param>
 internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList<string> Exposed)
 {
+    /// <summary>Checks the parameter files that the configuration names, and the cluster file itself.</summary>
     public static SecretCheck Of(ClusterConfiguration cluster, string clusterFile)
     {
         var parameters = cluster.Fencing.Select(each => (each.Id, each.Parameters))
@@ -19,11 +20,12 @@ internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList
             let why = WhyUnusable(each.Value)
             where why is not null
             select $"the agent of {each.Owner}: {each.Name}: {why}";
-        // The monitor reports the files that it cannot use.
+        // Alerts are checked only for exposure, because the monitor itself reports the files that it cannot use.
         var ofAlerts =
             from alert in cluster.Alerts
             from each in alert.Options.Parameters.Concat(alert.Recipients.SelectMany(one => one.Options.Parameters))
             select (Owner: alert.Id, Name: each.Key, each.Value);
+        // A password is either in a file of its own or in the cluster file. Each file is reported once.
         var exposed =
             from each in parameters.Concat(ofAlerts)
             where each.Value != "" && ParameterName.IsPassword(ParameterName.ForAgent(each.Name))
@@ -34,6 +36,7 @@ internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList
         return new SecretCheck([.. unusable], [.. exposed]);
     }
 
+    /// <summary>Returns why the file cannot be read as a parameter; null if it can.</summary>
     private static string? WhyUnusable(string path)
     {
         try

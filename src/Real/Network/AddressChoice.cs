@@ -4,26 +4,35 @@ using System.Net.Sockets;
 namespace Ocf.Real;
 
 /// <summary>
-/// Chooses one address for each node where a host name has several. A container bridge often adds one that reaches no
-/// peer, and that is the same on all machines.
+/// Chooses one address for each node whose host name has several. A container bridge often adds an address that reaches
+/// no peer and is the same on all machines.
 /// </summary>
 /// <param name="IsLocal">Whether this machine has an address.</param>
 /// <param name="SourceFor">The address from which this machine would send to another; null without a route.</param>
 internal sealed record AddressChoice(Func<IPAddress, bool> IsLocal, Func<IPAddress, IPAddress?> SourceFor)
 {
+    /// <summary>An arbitrary port for the route lookup. Nothing is sent to it.</summary>
     private const int AnyPort = 9;
 
     public static AddressChoice OfThisMachine { get; } = new(NodeSocket.IsLocal, AskRoutingTable);
 
-    /// <param name="candidates">By node, in the order of preference that all nodes share.</param>
-    /// <returns>By node; null for one without a candidate.</returns>
+    /// <summary>Chooses an address for this node, and for each peer the one that is nearest to it.</summary>
+    /// <param name="candidates">The addresses of each node, in the order of preference that all nodes share.</param>
+    /// <param name="self">The index of this node.</param>
+    /// <returns>The address of each node; null for a node without a candidate.</returns>
     public IPAddress?[] Among(IPAddress[][] candidates, int self)
     {
         if (candidates.All(each => each.Length <= 1))
             return Array.ConvertAll(candidates, each => each.FirstOrDefault());
+
+        // An address that this machine has itself cannot lead to a peer.
         var remote = Array.ConvertAll(candidates, each => Array.FindAll(each, address => !IsLocal(address)));
-        var sources = remote.Where((_, node) => node != self).SelectMany(each => each).Select(SourceFor).ToList();
-        var own = candidates[self].FirstOrDefault(sources.Contains) ?? candidates[self].FirstOrDefault(IsLocal)
+        var peerAddresses = remote.Where((_, node) => node != self).SelectMany(each => each);
+        var sources = peerAddresses.Select(SourceFor).ToList();
+
+        // For this node, prefer an address from which the kernel would send to a peer, and then any local address.
+        var own = candidates[self].FirstOrDefault(sources.Contains)
+            ?? candidates[self].FirstOrDefault(IsLocal)
             ?? candidates[self].FirstOrDefault();
         IPAddress?[] chosen = [.. candidates.Select((all, node) => Nearest(remote[node], own) ?? all.FirstOrDefault())];
         chosen[self] = own;

@@ -9,11 +9,11 @@ namespace Ocf.Real;
 /// </summary>
 internal static unsafe partial class AddressInfo
 {
-    private const int Internet = 2;
-    private const int Internet6 = 10;
-    private const int Datagram = 2;
+    private const int Internet = 2; // AF_INET
+    private const int Internet6 = 10; // AF_INET6
+    private const int Datagram = 2; // SOCK_DGRAM
 
-    /// <summary>Empty if the name does not resolve. It may block for any time.</summary>
+    /// <summary>Returns the name's addresses, or none if it does not resolve. It may block indefinitely.</summary>
     public static IPAddress[] Resolve(string name)
     {
         var hints = new Entry { SocketType = Datagram };
@@ -21,6 +21,7 @@ internal static unsafe partial class AddressInfo
         var found = new List<IPAddress>();
         for (var each = first; each is not null; each = each->Next)
         {
+            // The address is at offset 4 of struct sockaddr_in, and at offset 8 of struct sockaddr_in6.
             if (each->Family == Internet) found.Add(new IPAddress(new ReadOnlySpan<byte>(each->Address + 4, 4)));
             if (each->Family == Internet6) found.Add(new IPAddress(new ReadOnlySpan<byte>(each->Address + 8, 16)));
         }

@@ -11,13 +11,20 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, Action<bool> changed) : IDisposable
 {
-    private const int Netlink = 16;
-    private const int Raw = 3;
-    private const uint LowerUp = 0x10000;
+    private const int Netlink = 16; // AF_NETLINK
+    private const int Raw = 3; // SOCK_RAW
+    private const uint LowerUp = 0x10000; // IFF_LOWER_UP: the interface has a carrier.
+    private const int FamilyIPv4 = 2; // AF_INET
+    private const int FamilyIPv6 = 10; // AF_INET6
+
+    // Where the address is in struct sockaddr_in and struct sockaddr_in6.
+    private const int OffsetIPv4 = 4;
+    private const int OffsetIPv6 = 8;
 
     // struct sockaddr_nl: the family, any port, and RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR.
     private static readonly int[] LinkChanges = [Netlink, 0, 0x1 | 0x10 | 0x100];
 
+    // The addresses that some interface has had at some time.
     private readonly HashSet<IPAddress> _seen = [];
     private Socket? _socket;
 
@@ -35,12 +42,14 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
 
     private async Task WatchAsync(Socket socket)
     {
-        // To list the interfaces takes a lock of the kernel, for which the node's thread must not wait.
+        // Leave the node's thread first, because listing the interfaces waits for a kernel lock.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        // A netlink message only triggers the next check, so its content is not needed.
         var ignored = new byte[1];
-        for (var had = true; ;)
+        var had = true;
+        while (true)
         {
-            // Each address is checked, so that its later loss is recognised.
+            // Count, unlike Any, checks every address. That records each as seen, so that its later loss is recognised.
             var has = addresses.Count(HasCarrier) > 0;
             if (has != had) changed(has);
             had = has;
@@ -66,7 +75,8 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
     private unsafe bool HasCarrier(IPAddress own)
     {
         if (List(out var first) != 0) return true;
-        var (family, offset) = own.AddressFamily == AddressFamily.InterNetworkV6 ? (10, 8) : (2, 4);
+        var isIPv6 = own.AddressFamily == AddressFamily.InterNetworkV6;
+        var (family, offset) = isIPv6 ? (FamilyIPv6, OffsetIPv6) : (FamilyIPv4, OffsetIPv4);
         var wanted = own.GetAddressBytes();
         var isFound = false;
         var isUp = false;

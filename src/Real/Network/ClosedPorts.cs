@@ -10,18 +10,24 @@ namespace Ocf.Real;
 /// </summary>
 internal static unsafe partial class ClosedPorts
 {
-    public const int ConnectionRefused = 111;
+    public const int ConnectionRefused = 111; // ECONNREFUSED
 
-    private const int ErrorQueue = 0x2000;
-    private const int DoNotWait = 0x40;
+    private const int ErrorQueue = 0x2000; // MSG_ERRQUEUE
+    private const int DoNotWait = 0x40; // MSG_DONTWAIT
     private const int MaxControl = 512;
+    private const int LevelIPv4 = 0; // IPPROTO_IP
+    private const int LevelIPv6 = 41; // IPPROTO_IPV6
+    private const int ReceiveErrorsIPv4 = 11; // IP_RECVERR
+    private const int ReceiveErrorsIPv6 = 25; // IPV6_RECVERR
 
     /// <summary>The header of a control message comes before its contents: a length, a level and a type.</summary>
     private static readonly int ControlHeader = sizeof(nint) + 2 * sizeof(int);
 
+    /// <summary>Makes the kernel keep ICMP errors in the socket's error queue.</summary>
     public static void Enable(Socket socket)
     {
-        var (level, option) = socket.AddressFamily == AddressFamily.InterNetworkV6 ? (41, 25) : (0, 11);
+        var isIPv6 = socket.AddressFamily == AddressFamily.InterNetworkV6;
+        var (level, option) = isIPv6 ? (LevelIPv6, ReceiveErrorsIPv6) : (LevelIPv4, ReceiveErrorsIPv4);
         socket.SetRawSocketOption(level, option, BitConverter.GetBytes(1));
     }
 
@@ -33,6 +39,7 @@ internal static unsafe partial class ClosedPorts
         var control = stackalloc byte[MaxControl];
         var header = new Header(name, to.Buffer.Length, control, MaxControl);
         if (Receive((int)socket.Handle, &header, ErrorQueue | DoNotWait) < 0) return false;
+        // The control message holds a struct sock_extended_err, whose first field is the error number.
         var isRefused = header.ControlLength >= ControlHeader + sizeof(int)
             && *(int*)(control + ControlHeader) == ConnectionRefused;
         if (isRefused) new ReadOnlySpan<byte>(name, to.Size).CopyTo(to.Buffer.Span);

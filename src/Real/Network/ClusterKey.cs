@@ -26,7 +26,7 @@ public sealed record ClusterKey
     /// <summary>The previous key, which is still accepted from peers that do not have this one yet.</summary>
     public ClusterKey? Former { get; init; }
 
-    /// <summary>This key, and after it the former one.</summary>
+    /// <summary>The accepted keys: this one, and then the previous one if there is any.</summary>
     internal ClusterKey[] Known => Former is { } previous ? [this, previous] : [this];
 
     /// <summary>
@@ -42,7 +42,7 @@ public sealed record ClusterKey
         return new ClusterKey(HKDF.Extract(HashAlgorithmName.SHA256, secret.ToArray(), salt), cluster);
     }
 
-    /// <summary>The counterpart of <see cref="Export"/>; null if these bytes are no such result.</summary>
+    /// <summary>Restores a key from the result of <see cref="Export"/>; null if the length is wrong.</summary>
     internal static ClusterKey? Import(ReadOnlySpan<byte> exported, string cluster) =>
         exported.Length == SHA256.HashSizeInBytes ? new ClusterKey(exported.ToArray(), cluster) : null;
 
@@ -78,11 +78,13 @@ public sealed record ClusterKey
     /// <summary>Makes a new key file that only its owner can read. Never replaces one.</summary>
     public static void Create(string path) => DurableFile.Create(path, RandomNumberGenerator.GetBytes(MinBytes));
 
-    /// <summary>The place of a key among <see cref="Known"/>; -1 if it is none of them.</summary>
+    /// <summary>Returns the index of a key in <see cref="Known"/>, or -1 if it is not there.</summary>
     internal int IndexOf(ClusterKey other) =>
         Array.FindIndex(Known, each => CryptographicOperations.FixedTimeEquals(each._root, other._root));
 
-    /// <summary>A key for one purpose and one salt; both directions of a pair of nodes get keys of their own.</summary>
+    /// <summary>
+    /// Derives a key for one purpose and context. For example, each direction between two nodes gets its own key.
+    /// </summary>
     internal byte[] Derive(string purpose, ReadOnlySpan<byte> context, int length)
     {
         var info = new byte[Encoding.UTF8.GetByteCount(purpose) + context.Length];

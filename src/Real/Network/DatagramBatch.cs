@@ -12,7 +12,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, int maxBytes)
 {
-    private const int DoNotWait = 0x40;
+    private const int DoNotWait = 0x40; // MSG_DONTWAIT
 
     // Pinned, because the headers point into both.
     private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(maxBytes, pinned: true);
@@ -20,17 +20,18 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     private readonly Header[] _headers = new Header[maxCount];
     private int _used;
 
-    /// <summary>The datagrams that were added.</summary>
+    /// <summary>The number of datagrams that were added for sending.</summary>
     public int Count { get; private set; }
 
-    /// <summary>False if there is no room.</summary>
+    /// <summary>Adds a datagram for sending. Returns false if the batch has no room for it.</summary>
     public bool TryAdd(SocketAddress to, ReadOnlySpan<byte> bytes)
     {
         if (Count == maxCount || bytes.Length > maxBytes - _used) return false;
         bytes.CopyTo(_bytes.AsSpan(_used));
         var details = Prepare(Count, _used, bytes.Length);
         to.Buffer.Span[..to.Size].CopyTo(new Span<byte>(details->Extra, Details.MaxExtra));
-        _headers[Count++] = new Header(details) { Name = details->Extra, NameLength = to.Size };
+        _headers[Count] = new Header(details) { Name = details->Extra, NameLength = to.Size };
+        Count++;
         _used += bytes.Length;
         return true;
     }
@@ -88,7 +89,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         return new ReadOnlySpan<byte>(_details[index].Bytes, _headers[index].Received);
     }
 
-    /// <summary>Where a datagram has come from.</summary>
+    /// <summary>Returns the source address of a received datagram.</summary>
     public SocketAddress SourceOf(int index)
     {
         var source = new SocketAddress(socket.AddressFamily, _headers[index].NameLength);
@@ -96,6 +97,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         return source;
     }
 
+    /// <summary>Points the I/O vector of a datagram at a range of the buffer.</summary>
     private Details* Prepare(int index, int start, int length)
     {
         var details = (Details*)Unsafe.AsPointer(ref _details[index]);
@@ -118,7 +120,11 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
 
         public byte* Bytes;
         public nint Length;
+
+        /// <summary>The destination address when sending, and the control message when receiving.</summary>
         public fixed byte Extra[MaxExtra];
+
+        /// <summary>The source address of a received datagram.</summary>
         public fixed byte Source[MaxSource];
     }
 

@@ -3,13 +3,15 @@ using Ocf.Kernel;
 
 namespace Ocf.Real;
 
-/// <summary>Where the packets of each node go.</summary>
+/// <summary>The IP address and port of each node in each of the cluster's networks.</summary>
 /// <param name="networks">For each network, by the number of the node; null where no address is known.</param>
 internal sealed class EndPoints(params IReadOnlyList<IReadOnlyList<IPEndPoint?>> networks)
 {
     public IReadOnlyList<IReadOnlyList<IPEndPoint?>> Networks { get; } = networks;
 
-    public NodeSet Nodes { get; init; } = networks[0].Index().Where(each => each.Item is not null)
+    /// <summary>The nodes of the cluster; by default, those with an address in the first network.</summary>
+    public NodeSet Nodes { get; init; } = networks[0].Index()
+        .Where(each => each.Item is not null)
         .Aggregate(NodeSet.Empty, (nodes, each) => nodes + new NodeId((byte)each.Index));
 
     /// <summary>Returns the end points of one node, by network.</summary>

@@ -10,7 +10,7 @@ internal enum FrameKind : byte
     /// <summary>Answers a challenge.</summary>
     Answer = 2,
 
-    /// <summary>A message, or a piece of one, with the counter alone as its nonce. For releases before 0.2.</summary>
+    /// <summary>A message or fragment whose nonce is the counter alone. Used with releases before 0.2.</summary>
     Data = 3,
 
     /// <summary>
@@ -28,7 +28,7 @@ internal enum FrameKind : byte
 /// </summary>
 internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Recipient, ulong Counter)
 {
-    public const uint Magic = 0x3146434f;
+    public const uint Magic = 0x3146434f; // "OCF1" in little endian.
     public const byte Version = 1;
     public const int ClusterIdLength = 8;
     public const int SessionLength = 16;
@@ -40,14 +40,22 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
     /// <summary>A packet of this size crosses every IPv6 link whole (1280 bytes less the IP and UDP headers).</summary>
     public const int MaxFrame = 1232;
 
+    private const int VersionAt = 4;
+    private const int KindAt = 5;
+    private const int SenderAt = 6;
+    private const int RecipientAt = 7;
+    private const int ClusterAt = 8;
+    private const int CounterAt = 32;
+
     public static ReadOnlySpan<byte> Session(ReadOnlySpan<byte> frame) => frame.Slice(SessionAt, SessionLength);
 
     public static ReadOnlySpan<byte> Bound(ReadOnlySpan<byte> frame) => frame.Slice(BoundAt, SessionLength);
 
-    /// <summary>Empty unless the packet has one.</summary>
+    /// <summary>Returns the digest of a <see cref="FrameKind.DigestData"/> packet; empty for other kinds.</summary>
     public ReadOnlySpan<byte> Digest(ReadOnlySpan<byte> frame) =>
         Kind == FrameKind.DigestData ? frame[DigestAt..Length] : [];
 
+    /// <summary>Whether the "bound" field matches the session, except where a digest has replaced it.</summary>
     public bool IsBoundTo(ReadOnlySpan<byte> frame, ReadOnlySpan<byte> session) =>
         session.StartsWith(Bound(frame)[..^Digest(frame).Length]);
 
@@ -55,32 +63,33 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
         Span<byte> frame, ReadOnlySpan<byte> cluster, ReadOnlySpan<byte> session, ReadOnlySpan<byte> bound)
     {
         BinaryPrimitives.WriteUInt32LittleEndian(frame, Magic);
-        frame[4] = Version;
-        frame[5] = (byte)Kind;
-        frame[6] = Sender;
-        frame[7] = Recipient;
-        cluster.CopyTo(frame.Slice(8, ClusterIdLength));
+        frame[VersionAt] = Version;
+        frame[KindAt] = (byte)Kind;
+        frame[SenderAt] = Sender;
+        frame[RecipientAt] = Recipient;
+        cluster.CopyTo(frame.Slice(ClusterAt, ClusterIdLength));
         session.CopyTo(frame.Slice(SessionAt, SessionLength));
-        BinaryPrimitives.WriteUInt64LittleEndian(frame[32..], Counter);
+        BinaryPrimitives.WriteUInt64LittleEndian(frame[CounterAt..], Counter);
         bound.CopyTo(frame.Slice(BoundAt, SessionLength));
     }
 
-    /// <summary>What is wrong with a packet before any key is tried, or <see cref="FrameFault.None"/>.</summary>
+    /// <summary>Parses the header of a packet, without authenticating it.</summary>
+    /// <returns>Why the packet must be dropped, or <see cref="FrameFault.None"/>.</returns>
     public static FrameFault Read(ReadOnlySpan<byte> frame, ReadOnlySpan<byte> cluster, out FrameHeader header)
     {
         header = default;
         if (frame.Length < Length || BinaryPrimitives.ReadUInt32LittleEndian(frame) != Magic) return FrameFault.NotOurs;
-        if (frame[4] != Version) return FrameFault.Version;
-        if (!frame.Slice(8, ClusterIdLength).SequenceEqual(cluster)) return FrameFault.OtherCluster;
-        if (frame[5] is < (byte)FrameKind.Hello or > (byte)FrameKind.DigestData) return FrameFault.Version;
-        var counter = BinaryPrimitives.ReadUInt64LittleEndian(frame[32..]);
-        header = new FrameHeader((FrameKind)frame[5], frame[6], frame[7], counter);
+        if (frame[VersionAt] != Version) return FrameFault.Version;
+        if (!frame.Slice(ClusterAt, ClusterIdLength).SequenceEqual(cluster)) return FrameFault.OtherCluster;
+        if (frame[KindAt] is < (byte)FrameKind.Hello or > (byte)FrameKind.DigestData) return FrameFault.Version;
+        var counter = BinaryPrimitives.ReadUInt64LittleEndian(frame[CounterAt..]);
+        header = new FrameHeader((FrameKind)frame[KindAt], frame[SenderAt], frame[RecipientAt], counter);
         return FrameFault.None;
     }
 }
 
 /// <summary>
-/// Why a packet was thrown away. Counted by kind, never logged one by one: a flood must not fill a disk.
+/// Why a packet was dropped. Drops are counted by kind and not logged one by one, so that a flood cannot fill a disk.
 /// </summary>
 public enum FrameFault
 {

@@ -7,6 +7,7 @@ namespace Ocf.Real;
 /// challenge in a greeting and trusts only an answer to it, so no recorded packet can open a session after either side
 /// restarts. It takes one round trip, or at most two during a key rotation, because greetings use each key in turn.
 /// </summary>
+/// <param name="own">This node's session id, which identifies its incarnation.</param>
 internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own)
 {
     public const int FrameLength = FrameHeader.Length + MacLength;
@@ -33,14 +34,18 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     public void WriteHello(Span<byte> frame)
     {
         _challenge ??= RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
-        Write(frame, FrameKind.Hello, _challenge, _greetings++ % _macKeys.Length);
+        var keyIndexToTry = _greetings % _macKeys.Length;
+        _greetings++;
+        Write(frame, FrameKind.Hello, _challenge, keyIndexToTry);
     }
 
+    /// <summary>Writes the answer to a peer's greeting.</summary>
     /// <param name="known">The index of the key with which the greeting was made.</param>
     public void WriteAnswer(Span<byte> frame, ReadOnlySpan<byte> challenge, int known) =>
         Write(frame, FrameKind.Answer, challenge, known);
 
-    /// <returns>Which of the keys it was made with; -1 if it was none of them.</returns>
+    /// <summary>Authenticates a greeting or an answer.</summary>
+    /// <returns>The index of the key with which it was made; -1 if no key matches.</returns>
     public int FindKey(ReadOnlySpan<byte> frame)
     {
         if (frame.Length != FrameLength) return -1;

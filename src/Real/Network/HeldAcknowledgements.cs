@@ -23,7 +23,8 @@ internal sealed class HeldAcknowledgements(Action<NodeId, Acknowledge> send)
     private NodeSet _peers;
     private long _due;
 
-    /// <param name="now">In milliseconds, as all times here.</param>
+    /// <summary>Delays an acknowledgement, replacing the one that is already held for that peer.</summary>
+    /// <param name="now">The current time in milliseconds, the unit of all times in this class.</param>
     public void Hold(NodeId peer, Acknowledge acknowledge, long now)
     {
         if (_peers.IsEmpty) _due = now + MaxDelay;
@@ -32,7 +33,7 @@ internal sealed class HeldAcknowledgements(Action<NodeId, Acknowledge> send)
         if (_held[peer.Index].Count == MaxJoined) Release(peer);
     }
 
-    /// <summary>-1 if nothing is held.</summary>
+    /// <summary>Returns the milliseconds until the held acknowledgements must be sent; -1 if none is held.</summary>
     public int UntilDue(long now) => _peers.IsEmpty ? Timeout.Infinite : (int)Math.Max(0, _due - now);
 
     public void ReleaseDue(long now)

@@ -7,12 +7,13 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The addresses of the host names in a cluster file. The last answer for each name is kept on disk, so a node starts
-/// and runs without a name service.
+/// Resolves and caches the host names in a cluster file. The last answer for each name is saved on disk, so that a node
+/// starts and runs without a name service. Each line of that file has a name and its addresses, separated by spaces. An
+/// arbiter's name has the form HOST:PORT.
 /// </summary>
 internal sealed class HostNames
 {
-    /// <summary>Former arbiters are kept too, since a view may need their vote.</summary>
+    /// <summary>The most arbiters that are remembered. Replaced ones count too: a view may need their vote.</summary>
     private const int MaxArbiters = 256;
 
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
@@ -22,8 +23,11 @@ internal sealed class HostNames
     private readonly string? _file;
     private readonly Lock _saving = new();
 
-    // By HOST:PORT, the latest last. An arbiter may have the name of a node, whose address it must not change.
+    // Keyed by HOST:PORT, the most recent last. They are kept apart from the nodes' names, because an arbiter may have
+    // the name of a node, whose address it must not change.
     private volatile (string Key, IPAddress Address)[] _arbiters = [];
+
+    // The lines of the file that describe nodes, and the whole file as it was last read or written.
     private string _ofNodes = "";
     private string _saved = "";
 
@@ -32,17 +36,7 @@ internal sealed class HostNames
     {
         _file = dataDirectory is null ? null : Path.Combine(dataDirectory, "addresses");
         if (File.Exists(_file)) _saved = File.ReadAllText(_file);
-        // A damaged line costs only a lookup.
-        foreach (var line in _saved.Split('\n'))
-        {
-            if (line.Split(' ') is not [var name, .. [_, ..] addresses] || addresses.Any(IsName)) continue;
-            if (name.Contains(':')) _arbiters = [.. _arbiters, (name, IPAddress.Parse(addresses[0]))];
-            else
-            {
-                _known[name] = [.. addresses.Select(IPAddress.Parse)];
-                _ofNodes = $"{_ofNodes}{line}\n";
-            }
-        }
+        foreach (var line in _saved.Split('\n')) LoadLine(line);
     }
 
     /// <summary>Resolves a name. It may block indefinitely.</summary>
@@ -52,6 +46,7 @@ internal sealed class HostNames
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Returns the distinct addresses of these nodes that are host names rather than IP literals.</summary>
     public static IEnumerable<string> NamesOf(ClusterConfiguration cluster, NodeSet nodes) =>
         nodes.Select(node => cluster.Nodes[node.Index]).SelectMany(node => node.Addresses).Where(IsName).Distinct();
 
@@ -74,21 +69,22 @@ internal sealed class HostNames
         NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name))).Union(UnknownOf(cluster)));
 
     /// <summary>
-    /// Looks up the nodes that are silent, and this one if all are. A node in contact keeps its address, so that a
-    /// wrong answer cannot split the cluster.
+    /// Looks up the names of the silent nodes, and this node's own if it hears no peer. A node that is in contact keeps
+    /// its address, so that a wrong answer cannot split the cluster.
     /// </summary>
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet heard)
     {
         var silent = NamesOf(cluster, cluster.AllNodes).Except(NamesOf(cluster, heard & cluster.AllNodes));
         string[] own = [.. NamesOf(cluster, NodeSet.Of(self))];
-        var changes = await Task.WhenAll(
-            LookUpAsync(silent.Except(own).Union(UnknownOf(cluster))),
-            LookUpAsync(heard.IsEmpty ? own : [], mustBeLocal: true)).ConfigureAwait(false);
+        var peerLookup = LookUpAsync(silent.Except(own).Union(UnknownOf(cluster)));
+        var ownLookup = LookUpAsync(heard.IsEmpty ? own : [], mustBeLocal: true);
+        var changes = await Task.WhenAll(peerLookup, ownLookup).ConfigureAwait(false);
         return changes.Contains(true);
     }
 
-    /// <summary>A name that gets no answer in time keeps its addresses.</summary>
+    /// <summary>Resolves the names concurrently. A name that gets no answer in time keeps its addresses.</summary>
+    /// <param name="mustBeLocal">Ignores an answer that contains no address of this machine.</param>
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> LookUpAsync(IEnumerable<string> names, bool mustBeLocal = false)
     {
@@ -108,7 +104,10 @@ internal sealed class HostNames
         return hasChanged;
     }
 
-    /// <summary>A node that gets a name which does not resolve here stays reachable at its former address.</summary>
+    /// <summary>
+    /// Gives each new host name that is not resolved yet the addresses of the one that it replaces, so that its node
+    /// stays reachable.
+    /// </summary>
     public void Inherit(ClusterConfiguration previous, ClusterConfiguration next)
     {
         foreach (var node in previous.AllNodes & next.AllNodes)
@@ -125,6 +124,7 @@ internal sealed class HostNames
             Nodes = cluster.AllNodes,
         };
 
+    /// <summary>Saves the known addresses of the nodes to disk.</summary>
     public void Save(ClusterConfiguration cluster)
     {
         var text = string.Concat(NamesOf(cluster, cluster.AllNodes).Where(_known.ContainsKey)
@@ -136,7 +136,7 @@ internal sealed class HostNames
         }
     }
 
-    /// <summary>Where that arbiter has last proved its identity; null if it never has.</summary>
+    /// <summary>Returns the address at which the arbiter last proved its identity; null if it never has.</summary>
     public IPAddress? LastOf(ArbiterAddress arbiter) =>
         Array.Find(_arbiters, each => each.Key == KeyOf(arbiter)).Address;
 
@@ -165,6 +165,25 @@ internal sealed class HostNames
 
     private static bool IsLocal(IPAddress[] addresses) => addresses.Any(NodeSocket.IsLocal);
 
+    /// <summary>Loads a line of the saved file. A damaged line is skipped, which costs only a lookup.</summary>
+    private void LoadLine(string line)
+    {
+        var fields = line.Split(' ');
+        var name = fields[0];
+        var addresses = fields[1..];
+        if (addresses.Length == 0 || addresses.Any(IsName)) return;
+
+        var isArbiter = name.Contains(':');
+        if (isArbiter)
+        {
+            _arbiters = [.. _arbiters, (name, IPAddress.Parse(addresses[0]))];
+            return;
+        }
+
+        _known[name] = [.. addresses.Select(IPAddress.Parse)];
+        _ofNodes = $"{_ofNodes}{line}\n";
+    }
+
     private void Write()
     {
         var text = _ofNodes + string.Concat(_arbiters.Select(each => $"{each.Key} {each.Address}\n"));
@@ -172,21 +191,25 @@ internal sealed class HostNames
         _saved = text;
     }
 
-    /// <summary>A network has one address family: that of its IP addresses, or else that of this node.</summary>
+    /// <summary>Returns the end point of each node in one network; null for a node without an address.</summary>
     private IPEndPoint?[] EndPointsIn(int network, ClusterConfiguration cluster, NodeId self)
     {
         string[] hosts = [.. cluster.Nodes.Select(node => node.Addresses.ElementAtOrDefault(network) ?? "")];
+        // A network has one address family: that of its first IP literal, or else that of this node's name.
         var model = hosts.FirstOrDefault(host => !IsName(host), hosts[self.Index]);
         var family = AddressesOf(model).FirstOrDefault()?.AddressFamily;
         var candidates = Array.ConvertAll(
             hosts, host => Array.FindAll(AddressesOf(host), each => each.AddressFamily == family || !IsName(host)));
         var all = new IPEndPoint?[hosts.Length];
         foreach (var (index, chosen) in Choice.Among(candidates, self.Index).Index())
-            if (chosen is { } address)
-                all[index] = new(address, cluster.Nodes[index].Port is > 0 and var port
-                    ? port
-                    : NodeConfiguration.DefaultPort);
-        return all[self.Index] is null ? throw new ConfigurationFault(NotResolved(hosts[self.Index])) : all;
+        {
+            if (chosen is null) continue;
+            var port = cluster.Nodes[index].Port is > 0 and var configured ? configured : NodeConfiguration.DefaultPort;
+            all[index] = new IPEndPoint(chosen, port);
+        }
+
+        if (all[self.Index] is null) throw new ConfigurationFault(NotResolved(hosts[self.Index]));
+        return all;
     }
 
     /// <summary>
@@ -196,8 +219,13 @@ internal sealed class HostNames
     private Task<IPAddress[]> Begin(string name)
     {
         lock (_lookups)
-            return _lookups[name] = _lookups.GetValueOrDefault(name) ?? Task.Factory.StartNew(
+        {
+            if (_lookups.TryGetValue(name, out var pending)) return pending;
+            var lookup = Task.Factory.StartNew(
                 () => Resolve(name), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            _lookups[name] = lookup;
+            return lookup;
+        }
     }
 
     /// <summary>

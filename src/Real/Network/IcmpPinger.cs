@@ -5,8 +5,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Real;
 
-/// <summary>Pings through a raw socket. Without the right to one, .NET runs the program <c>ping</c>.</summary>
-/// <param name="answer">Is called on any thread.</param>
+/// <summary>
+/// Sends the pings that components ask for. .NET uses a raw socket, or runs the program <c>ping</c> if the process may
+/// not open one.
+/// </summary>
+/// <param name="answer">Receives the index of the asking component and the reply, on any thread.</param>
 internal sealed class IcmpPinger(Action<int, Reply> answer) : IPinger
 {
     public void Ask(int component, PingCall call) =>

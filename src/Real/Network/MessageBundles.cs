@@ -16,6 +16,10 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
 {
     private const int LengthBytes = sizeof(ushort);
 
+    /// <summary>The length of the zero byte that starts a bundle.</summary>
+    private const int MarkerBytes = 1;
+
+    // By peer: the bundle being filled, with its length in bytes and its number of messages.
     private readonly (byte[]? Bytes, int Length, int Count)[] _open = new (byte[]?, int, int)[NodeSet.Capacity];
 
     // By peer: the highest stream and sequence number of the link that was sent to it.
@@ -28,7 +32,8 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
 
     public static bool IsBundle(ReadOnlySpan<byte> bytes) => bytes is [0, ..];
 
-    /// <summary>Takes the next message from what follows the zero. False if the rest is cut short.</summary>
+    /// <summary>Reads the next message of a bundle, and advances past it. Returns false if it is truncated.</summary>
+    /// <param name="rest">The unread part of the bundle, after the zero byte.</param>
     public static bool TryTake(ref ReadOnlySpan<byte> rest, out ReadOnlySpan<byte> message)
     {
         message = default;
@@ -52,10 +57,18 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
         var place = message is Data data ? (data.Stream, data.Sequence) : default;
         var isNew = place.CompareTo(_sent[to.Index]) > 0;
         if (isNew) _sent[to.Index] = place;
-        var isTaken = (isNew || message is Acknowledge) && 1 + LengthBytes + bytes.Length <= SecureChannel.MaxChunk;
-        if (!isTaken || _open[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxChunk) Release(to);
-        if (isTaken) Add(to, bytes);
-        return isTaken;
+        var fitsInBundle = MarkerBytes + LengthBytes + bytes.Length <= SecureChannel.MaxChunk;
+        var canBundle = (isNew || message is Acknowledge) && fitsInBundle;
+        if (!canBundle)
+        {
+            Release(to);
+            return false;
+        }
+
+        var isFull = _open[to.Index].Length + LengthBytes + bytes.Length > SecureChannel.MaxChunk;
+        if (isFull) Release(to);
+        Add(to, bytes);
+        return true;
     }
 
     public void ReleaseAll()
@@ -66,7 +79,7 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     private void Add(NodeId to, ReadOnlySpan<byte> message)
     {
         ref var open = ref _open[to.Index];
-        var at = Math.Max(1, open.Length);
+        var at = Math.Max(MarkerBytes, open.Length);
         open.Bytes ??= new byte[SecureChannel.MaxChunk];
         BinaryPrimitives.WriteUInt16LittleEndian(open.Bytes.AsSpan(at), (ushort)message.Length);
         message.CopyTo(open.Bytes.AsSpan(at + LengthBytes));
@@ -81,6 +94,8 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
         if (count == 0) return;
         _open[to.Index] = (bytes, 0, 0);
         Peers -= to;
-        send(to, bytes.AsSpan((count == 1 ? 1 + LengthBytes : 0)..length));
+        // A single message is sent bare, without the marker and its length.
+        var start = count == 1 ? MarkerBytes + LengthBytes : 0;
+        send(to, bytes.AsSpan(start..length));
     }
 }

@@ -1,6 +1,6 @@
 namespace Ocf.Real;
 
-/// <summary>What the network did, for the node's status. Written under the network's lock.</summary>
+/// <summary>The packet statistics of a node, for its status. Written under the network's lock.</summary>
 public sealed class NetworkCounters
 {
     private readonly long[] _faults = new long[Enum.GetValues<FrameFault>().Length];
@@ -10,7 +10,7 @@ public sealed class NetworkCounters
     public long Received { get; internal set; }
 
     /// <summary>
-    /// Messages not sent because no session with the peer stands yet, or the system refused the packet.
+    /// Messages not sent because no session with the peer is established yet, or the kernel refused the packet.
     /// </summary>
     public long Unsent { get; internal set; }
 

@@ -18,45 +18,45 @@ internal sealed class NetworkPaths : IDisposable
     private long _previousUntil;
     private NodeSet _nodes;
 
-    // The number of prepared address changes. While there is one, the previous sockets stay open, since it may undo the
-    // last change.
+    // The number of address changes that are prepared but not yet applied or discarded. While there is one, the
+    // previous sockets stay open, because that change may return to the previous addresses.
     private int _prepared;
 
     /// <param name="refused">Called with the number of packets that the kernel has refused.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
     public NetworkPaths(NodeId self, EndPoints endPoints, Action<int> refused)
     {
-        (_self, _refused) = (self, refused);
+        _self = self;
+        _refused = refused;
         Move(Bind(endPoints), until: 0);
     }
 
-    /// <summary>Each socket once, also those at former addresses.</summary>
+    /// <summary>All open sockets without duplicates, including those at the previous addresses.</summary>
     public NodeSocket[] Sockets { get; private set; } = [];
 
+    /// <summary>The addresses of peers outside the configuration: learners and removed nodes.</summary>
     public IReadOnlyList<OutsiderAddress> Outsiders { get; set; } = [];
 
     /// <summary>The configured nodes and the outsiders.</summary>
     public NodeSet Peers => Outsiders.Aggregate(_nodes, (nodes, each) => nodes + each.Node);
 
+    /// <summary>Queues packets for a node on each path to it. <see cref="Flush"/> sends them.</summary>
     /// <param name="network">The only network to use; null for all.</param>
-    /// <returns>How many paths the packets take.</returns>
+    /// <returns>The number of paths on which the packets were queued.</returns>
     public int Add(NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
-        var taken = 0;
-        for (var i = 0; i < _current.Length; i++)
-            if ((network ?? i) == i && _current[i].TryAdd(to, frames))
-                taken++;
-        for (var i = 0; i < _previous.Length; i++)
-            if ((network ?? i) == i && _previous[i].TryAdd(to, frames))
-                taken++;
+        var taken = AddToPaths(_current, to, network, frames);
+        taken += AddToPaths(_previous, to, network, frames);
         return _nodes.Contains(to) ? taken : taken + AddForOutsider(to, frames);
     }
 
-    /// <summary>Answers a node where its packet has come from, until <see cref="Outsiders"/> is replaced.</summary>
+    /// <summary>
+    /// Records the source of an outsider's packet as its address, until <see cref="Outsiders"/> is replaced.
+    /// </summary>
     public void AddOutsider(NodeId node, NodeSocket socket, SocketAddress source)
     {
-        if (Array.FindIndex(_current, path => path.From == socket) is >= 0 and var network)
-            Outsiders = [.. Outsiders, new OutsiderAddress(node, network, source)];
+        var network = Array.FindIndex(_current, path => path.From == socket);
+        if (network >= 0) Outsiders = [.. Outsiders, new OutsiderAddress(node, network, source)];
     }
 
     public void Flush()
@@ -64,19 +64,23 @@ internal sealed class NetworkPaths : IDisposable
         foreach (var socket in Sockets) socket.Sender.Flush();
     }
 
-    /// <param name="now">In milliseconds, as all times here.</param>
+    /// <summary>Drops the paths to the previous addresses once their time is over.</summary>
+    /// <param name="now">The current time in milliseconds, the unit of all times in this class.</param>
     public void ForgetPrevious(long now)
     {
         if (_previous.Length > 0 && now >= _previousUntil && Volatile.Read(ref _prepared) == 0)
             Keep(_current, previous: []);
     }
 
-    /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>
+    /// <summary>Prepares an address change by binding this node's new addresses. Null if nothing changes.</summary>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public NodeAddresses? PrepareFor(EndPoints next) => next.Nodes == _nodes && next.Networks.Count == _current.Length
-        && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To))
-            ? null
-            : Bind(next);
+    public NodeAddresses? PrepareFor(EndPoints next)
+    {
+        var isUnchanged = next.Nodes == _nodes
+            && next.Networks.Count == _current.Length
+            && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To));
+        return isUnchanged ? null : Bind(next);
+    }
 
     /// <summary>Switches to the prepared addresses.</summary>
     /// <param name="until">
@@ -91,7 +95,8 @@ internal sealed class NetworkPaths : IDisposable
         _previousUntil = until;
         _nodes = next.EndPoints.Nodes;
         next.Release();
-        Keep(paths, [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))]);
+        Path[] replaced = [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))];
+        Keep(paths, replaced);
     }
 
     /// <summary>
@@ -105,12 +110,14 @@ internal sealed class NetworkPaths : IDisposable
     {
         foreach (var path in _current)
         {
-            if (Array.IndexOf(path.To, address) is not (>= 0 and var index)) continue;
+            var index = Array.IndexOf(path.To, address);
+            if (index < 0) continue;
             var node = new NodeId((byte)index);
             path.Closed += node;
-            // A node that is to move may not listen at its new address yet.
-            if (_current.All(each => each.Closed.Contains(node)) && _previous.All(each => each.AddressOf(node) is null))
-                return node;
+            var isClosedEverywhere = _current.All(each => each.Closed.Contains(node));
+            // A node whose address is changing may not listen at its new address yet.
+            var isChangingAddress = _previous.Any(each => each.AddressOf(node) is not null);
+            if (isClosedEverywhere && !isChangingAddress) return node;
         }
 
         return null;
@@ -125,6 +132,18 @@ internal sealed class NetworkPaths : IDisposable
 
     private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];
+
+    private static int AddToPaths(Path[] paths, NodeId to, int? network, ReadOnlySpan<byte> frames)
+    {
+        var taken = 0;
+        for (var i = 0; i < paths.Length; i++)
+        {
+            var isSelected = network is null || network == i;
+            if (isSelected && paths[i].TryAdd(to, frames)) taken++;
+        }
+
+        return taken;
+    }
 
     private int AddForOutsider(NodeId to, ReadOnlySpan<byte> frames)
     {
@@ -161,6 +180,7 @@ internal sealed class NetworkPaths : IDisposable
         }
     }
 
+    /// <summary>Replaces the paths, and closes the sockets that no path uses any more.</summary>
     private void Keep(Path[] current, Path[] previous)
     {
         NodeSocket[] used = [.. current.Concat(previous).Select(path => path.From).Distinct()];
@@ -170,7 +190,8 @@ internal sealed class NetworkPaths : IDisposable
         Sockets = used;
     }
 
-    /// <param name="To">By node; null where nothing is sent.</param>
+    /// <summary>A socket of this node, and the addresses of the nodes in that socket's network.</summary>
+    /// <param name="To">The address of each node, by its index; null where nothing is sent.</param>
     private sealed record Path(NodeSocket From, SocketAddress?[] To)
     {
         /// <summary>The nodes whose port was found closed.</summary>

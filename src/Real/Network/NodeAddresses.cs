@@ -5,7 +5,9 @@ namespace Ocf.Real;
 /// preparation.
 /// </summary>
 /// <param name="Bound">The sockets bound to the addresses at which this node did not listen before.</param>
-/// <param name="Release">Lets former sockets be closed again.</param>
+/// <param name="Release">
+/// Called when the change is applied or discarded. Until then the sockets at the previous addresses stay open.
+/// </param>
 internal sealed record NodeAddresses(EndPoints EndPoints, IReadOnlyList<NodeSocket> Bound, Action Release) : IDisposable
 {
     public void Dispose()

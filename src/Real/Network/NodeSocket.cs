@@ -6,11 +6,12 @@ namespace Ocf.Real;
 /// <summary>A UDP socket of a node, with its batches for sending and receiving.</summary>
 internal sealed class NodeSocket : IDisposable
 {
-    /// <summary>Datagrams that one system call takes.</summary>
+    /// <summary>The most datagrams that one system call receives.</summary>
     public const int BatchSize = 8;
 
     private const int MaxDatagram = 64 << 10;
-    private const int FreeBind = 15;
+    private const int LevelIP = 0; // IPPROTO_IP
+    private const int FreeBind = 15; // IP_FREEBIND: permits binding to an address that the machine lacks.
 
     /// <param name="refused">Called with the number of packets that the kernel has refused.</param>
     /// <param name="mayBeAbsent">The machine need not have the address yet.</param>
@@ -22,7 +23,7 @@ internal sealed class NodeSocket : IDisposable
         {
             Socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
             if (own.AddressFamily == AddressFamily.InterNetworkV6) Socket.DualMode = false;
-            if (mayBeAbsent) Socket.SetRawSocketOption(0, FreeBind, BitConverter.GetBytes(1));
+            if (mayBeAbsent) Socket.SetRawSocketOption(LevelIP, FreeBind, BitConverter.GetBytes(1));
             SocketBuffers.Enlarge(Socket);
             Socket.Bind(own);
             ClosedPorts.Enable(Socket);

@@ -5,7 +5,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Real;
 
-/// <summary>AES-256-GCM under one key, for one thread at a time.</summary>
+/// <summary>Encrypts and decrypts packets with AES-256-GCM under one key. Not thread-safe.</summary>
 /// <remarks>
 /// <see cref="AesGcm"/> calls OpenSSL too, but clears its error queue before each of five steps, which for a packet
 /// takes longer than the encryption itself. So OpenSSL 3 is called directly where the system has it.
@@ -20,8 +20,10 @@ internal sealed partial class PacketCipher : IDisposable
 
     private const string OpenSsl = "libcrypto.so.3";
     private const int NonceLength = 12;
-    private const int GetTag = 0x10;
-    private const int SetTag = 0x11;
+    private const int KeyLength = 32;
+    private const int GetTag = 0x10; // EVP_CTRL_GCM_GET_TAG
+    private const int SetTag = 0x11; // EVP_CTRL_GCM_SET_TAG
+    private const int Success = 1; // The result of an OpenSSL function that has succeeded.
 
     private static readonly bool HasOpenSsl = NativeLibrary.TryLoad(OpenSsl, out _);
 
@@ -31,7 +33,7 @@ internal sealed partial class PacketCipher : IDisposable
     /// <param name="isPortable">Forces the use of the runtime's class, even if OpenSSL 3 is available.</param>
     public PacketCipher(byte[] key, bool isPortable = false)
     {
-        Invariant.That(key.Length == 32);
+        Invariant.That(key.Length == KeyLength);
         if (isPortable || !HasOpenSsl)
         {
             _portable = new AesGcm(key, TagLength);
@@ -39,12 +41,15 @@ internal sealed partial class PacketCipher : IDisposable
         }
 
         _context = NewContext();
-        Invariant.That(_context != 0 && Begin(_context, Aes256Gcm(), engine: 0, key, nonce: null, encrypts: 1) == 1);
+        Invariant.That(_context != 0);
+        var result = Begin(_context, Aes256Gcm(), engine: 0, key, nonce: null, encrypts: 1);
+        Invariant.That(result == Success);
     }
 
-    /// <param name="counter">Makes the nonce, so it must never repeat under this key.</param>
+    /// <summary>Encrypts and authenticates a packet.</summary>
+    /// <param name="counter">Forms half of the nonce, so it must never repeat under this key.</param>
     /// <param name="header">Authenticated, and not encrypted.</param>
-    /// <param name="sealedBytes">Gets the encrypted bytes, and the tag behind them.</param>
+    /// <param name="sealedBytes">Receives the encrypted bytes, followed by the tag.</param>
     /// <param name="digest">The other half of the nonce; empty for zeros.</param>
     public void Seal(
         ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain, Span<byte> sealedBytes,
@@ -60,9 +65,11 @@ internal sealed partial class PacketCipher : IDisposable
         }
 
         Run(nonce, header, plain, cipher, encrypts: 1);
-        Invariant.That(End(_context, tag, out _) == 1 && Control(_context, GetTag, TagLength, tag) == 1);
+        Invariant.That(End(_context, tag, out _) == Success);
+        Invariant.That(Control(_context, GetTag, TagLength, tag) == Success);
     }
 
+    /// <summary>Verifies and decrypts a packet.</summary>
     /// <returns>False if the bytes were not sealed with this key, counter and header.</returns>
     public bool TryOpen(
         ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> sealedBytes, Span<byte> plain,
@@ -76,7 +83,9 @@ internal sealed partial class PacketCipher : IDisposable
         if (_portable is null)
         {
             Run(nonce, header, cipher, plain, encrypts: 0);
-            if (Control(_context, SetTag, TagLength, tag) == 1 && End(_context, tag, out _) == 1) return true;
+            var isAuthentic = Control(_context, SetTag, TagLength, tag) == Success
+                && End(_context, tag, out _) == Success;
+            if (isAuthentic) return true;
             plain.Clear();
             return false;
         }
@@ -99,6 +108,7 @@ internal sealed partial class PacketCipher : IDisposable
         _context = 0;
     }
 
+    /// <summary>Fills the nonce: 4 bytes of the digest, 6 of the counter, and the last 2 of the digest.</summary>
     private static Span<byte> NonceOf(ulong counter, ReadOnlySpan<byte> digest, Span<byte> nonce)
     {
         nonce.Clear();
@@ -113,9 +123,11 @@ internal sealed partial class PacketCipher : IDisposable
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> header, ReadOnlySpan<byte> from, Span<byte> to, int encrypts)
     {
         ObjectDisposedException.ThrowIf(_context == 0, this);
-        Invariant.That(Begin(_context, cipher: 0, engine: 0, key: null, nonce, encrypts) == 1);
-        Invariant.That(Update(_context, to: null, out _, header, header.Length) == 1);
-        Invariant.That(Update(_context, to, out var written, from, from.Length) == 1 && written == to.Length);
+        Invariant.That(Begin(_context, cipher: 0, engine: 0, key: null, nonce, encrypts) == Success);
+        // Input without an output buffer is authenticated, but not encrypted.
+        Invariant.That(Update(_context, to: null, out _, header, header.Length) == Success);
+        var result = Update(_context, to, out var written, from, from.Length);
+        Invariant.That(result == Success && written == to.Length);
     }
 
     [LibraryImport(OpenSsl, EntryPoint = "EVP_CIPHER_CTX_new")]

@@ -3,8 +3,9 @@ using System.Security.Cryptography;
 namespace Ocf.Real;
 
 /// <summary>
-/// The half of a nonce that depends on the packet. A machine that is restored from a snapshot of its memory repeats its
-/// counters, and may repeat its random numbers. With this digest the nonce still differs whenever the packet does.
+/// Computes the half of a nonce that depends on the packet's content. A machine that is restored from a memory snapshot
+/// repeats its counters, and may repeat its random numbers. With this digest, different packets still get different
+/// nonces.
 /// </summary>
 /// <remarks>
 /// As in AES-GCM-SIV (RFC 8452) it is a universal hash, encrypted as one block under another key. GMAC with a fixed
@@ -26,12 +27,13 @@ internal sealed class PacketDigest : IDisposable
         _blockCipher = aes.CreateEncryptor();
     }
 
-    /// <summary>The result is valid until the next call.</summary>
+    /// <summary>Computes the digest of a packet. The result is valid until the next call.</summary>
     public ReadOnlySpan<byte> Of(ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain)
     {
         Span<byte> packet = stackalloc byte[header.Length + plain.Length];
         header.CopyTo(packet);
         plain.CopyTo(packet[header.Length..]);
+        // GMAC is GCM without plaintext: the whole packet is authenticated data, and the tag is the hash.
         _hash.Seal(counter: 0, header: packet, plain: [], _hashed);
         _blockCipher.TransformBlock(_hashed, 0, _hashed.Length, _digest, 0);
         return _digest.AsSpan(0, PacketCipher.DigestLength);

@@ -13,12 +13,16 @@ internal sealed class PacketSender(Socket socket, Action<int> refused)
     private readonly DatagramBatch _batch = new(socket, MaxDatagrams, MaxBytes);
     private bool _hasTrains = PacketTrain.TryEnable(socket, FrameHeader.MaxFrame);
 
-    /// <param name="frames">Each but the last has <see cref="FrameHeader.MaxFrame"/> bytes.</param>
+    /// <summary>Queues packets for one address, and flushes first if the batch is full.</summary>
+    /// <param name="frames">
+    /// The packets, back to back. Each but the last has <see cref="FrameHeader.MaxFrame"/> bytes.
+    /// </param>
     public void Add(SocketAddress to, ReadOnlySpan<byte> frames)
     {
         while (!frames.IsEmpty)
         {
-            var length = Math.Min(frames.Length, (_hasTrains ? PacketTrain.MaxPackets : 1) * FrameHeader.MaxFrame);
+            var packetsPerDatagram = _hasTrains ? PacketTrain.MaxPackets : 1;
+            var length = Math.Min(frames.Length, packetsPerDatagram * FrameHeader.MaxFrame);
             if (_batch.TryAdd(to, frames[..length])) frames = frames[length..];
             else Flush();
         }
@@ -26,20 +30,30 @@ internal sealed class PacketSender(Socket socket, Action<int> refused)
 
     public void Flush()
     {
-        for (var first = 0; first < _batch.Count;)
+        var first = 0;
+        while (first < _batch.Count)
         {
             var sent = _batch.Send(first);
-            // That error is about an earlier packet, perhaps to another node.
+            // A negative result is an error number. ECONNREFUSED is about an earlier packet, perhaps to another node,
+            // so retry once, as after an interruption.
             if (-sent is ClosedPorts.ConnectionRefused or Libc.Interrupted) sent = _batch.Send(first);
             if (_hasTrains && PacketTrain.IsRefused(-sent))
             {
                 _hasTrains = false;
                 PacketTrain.Disable(socket);
-                while (first < _batch.Count) SendOneByOne(first++);
+                for (; first < _batch.Count; first++) SendOneByOne(first);
             }
-            // No route, a firewall, a full buffer: to the protocols it is one more lost datagram.
-            else if (sent <= 0) refused((_batch.LengthOf(first++) - 1) / FrameHeader.MaxFrame + 1);
-            else first += sent;
+            else if (sent <= 0)
+            {
+                // No route, a firewall or a full buffer: skip the datagram, which the protocols treat as packet loss.
+                var packetCount = (_batch.LengthOf(first) - 1) / FrameHeader.MaxFrame + 1;
+                refused(packetCount);
+                first++;
+            }
+            else
+            {
+                first += sent;
+            }
         }
 
         _batch.Clear();
