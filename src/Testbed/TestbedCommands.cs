@@ -18,7 +18,7 @@ internal sealed class TestbedCommands : ITestbed
             return JitProfile.Restart(args, terminal);
         if (args is not ["--write-man-pages", var folder, var date]) return await CommandLine.RunAsync(args, terminal);
 
-        // A step of ./package, and no command for users. Only this program has the whole command tree.
+        // Only the ./package script uses --write-man-pages. It is here because only this program has all commands.
         foreach (var (name, text) in ManPage.All(CommandLine.Tree(terminal), date))
             await File.WriteAllTextAsync(Path.Combine(folder, $"{name}.1"), text);
         return ExitCode.Success;

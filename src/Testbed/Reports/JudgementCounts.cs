@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 /// <summary>Counts how often an invariant got each of the four verdicts. Counts can be added in any order.</summary>
 internal sealed class JudgementCounts
 {
-    // Both in the order of Judgement.
+    // The JSON property names and JSON values of the verdicts. Both arrays are indexed by the Judgement enum.
     private static readonly string[] Keys = ["held", "failed", "notExercised", "notJudged"];
     private static readonly string[] Names = ["held", "failed", "not-exercised", "not-judged"];
 
@@ -17,22 +17,30 @@ internal sealed class JudgementCounts
     /// <summary>The number of runs counted. Zero for a claim that is not an invariant.</summary>
     public long Runs => _runs.Sum();
 
+    /// <summary>The number of runs in which the invariant either held or failed.</summary>
     public long Judged => this[Judgement.Held] + this[Judgement.Failed];
 
+    /// <summary>For each exemption, the number of runs that it left unjudged and the lowest of their seeds.</summary>
     public IReadOnlyDictionary<string, (long Runs, ulong FirstSeed)> Exemptions => _exemptions;
 
     /// <inheritdoc cref="PromiseResult.UnjudgedParts"/>
     public IReadOnlyCollection<string> UnjudgedParts => _unjudgedParts;
 
     /// <summary>The combined verdict of all runs. Null for a claim that is not an invariant.</summary>
-    public Judgement? Overall => Runs == 0 ? null
-        : this[Judgement.Failed] > 0 ? Judgement.Failed
-        : this[Judgement.Held] > 0 ? Judgement.Held
-        : this[Judgement.NotJudged] > 0 ? Judgement.NotJudged
-        : Judgement.NotExercised;
+    public Judgement? Overall
+    {
+        get
+        {
+            if (Runs == 0) return null;
+            if (this[Judgement.Failed] > 0) return Judgement.Failed;
+            if (this[Judgement.Held] > 0) return Judgement.Held;
+            return this[Judgement.NotJudged] > 0 ? Judgement.NotJudged : Judgement.NotExercised;
+        }
+    }
 
     public long this[Judgement judgement] => _runs[(int)judgement];
 
+    /// <summary>Counts one run. The result is null for a claim that is not an invariant.</summary>
     public void Add(ulong seed, PromiseResult? result)
     {
         if (result is null) return;

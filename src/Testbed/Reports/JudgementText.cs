@@ -5,19 +5,26 @@ namespace Ocf.Cli;
 /// <summary>Formats which invariants were judged and which were not. Sweeps and searches share this wording.</summary>
 internal static class JudgementText
 {
-    /// <summary>The two columns before a claim's id.</summary>
+    /// <summary>
+    /// Formats the two columns before a claim's id: its mark and its kind, or "not judged" across both.
+    /// </summary>
+    /// <param name="isOpen">Whether the claim is undecided, in which case its mark is always shown.</param>
     public static string Head(string mark, string kind, JudgementCounts counts, bool isOpen) =>
         counts.Overall == Judgement.NotJudged && !isOpen ? $"{"not judged",-18}" : $"{mark}  {kind,-10}";
 
+    /// <summary>Formats a suffix with the share of runs that were judged. Empty for a single run.</summary>
     public static string Share(JudgementCounts counts) => counts.Runs > 1 ? $" (judged in {Percent(counts)})" : "";
 
     /// <summary>
     /// Formats the share of runs that were judged. It is rounded down, so that 100 % means every run.
     /// </summary>
-    public static string Percent(JudgementCounts counts) =>
-        counts.Judged > 0 && counts.Judged * 100 < counts.Runs ? "under 1 %" : $"{counts.Judged * 100 / counts.Runs} %";
+    public static string Percent(JudgementCounts counts)
+    {
+        var isBelowOnePercent = counts.Judged > 0 && counts.Judged * 100 < counts.Runs;
+        return isBelowOnePercent ? "under 1 %" : $"{counts.Judged * 100 / counts.Runs} %";
+    }
 
-    /// <summary>Why some runs were not judged.</summary>
+    /// <summary>Lists the reasons why some runs were not judged, the most frequent exemption first.</summary>
     public static IEnumerable<string> Reasons(JudgementCounts counts) =>
         Exemptions(counts).Concat(counts.UnjudgedParts.Select(part => $"only the simulator can judge {part}"));
 
@@ -28,6 +35,7 @@ internal static class JudgementText
             ? $"exemption {each.Key}"
             : $"exemption {each.Key} in {Words.Count(each.Value.Runs, "run")}, first with seed {each.Value.FirstSeed}";
 
+    /// <summary>Writes one line for each remark, marked as a failure if remarks count as such.</summary>
     /// <param name="areFailures">True under <c>--strict</c>.</param>
     public static void WriteRemarks(IEnumerable<ReportedRemark> remarks, bool areFailures, Terminal terminal)
     {
@@ -37,6 +45,7 @@ internal static class JudgementText
 
     public static void WriteNotExercised(IEnumerable<string> ids, TextWriter writer)
     {
-        if (string.Join(", ", ids) is { Length: > 0 } all) writer.WriteLine($"  {"not exercised",-18}  {all}");
+        var idList = string.Join(", ", ids);
+        if (idList.Length > 0) writer.WriteLine($"  {"not exercised",-18}  {idList}");
     }
 }

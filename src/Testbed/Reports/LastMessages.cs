@@ -12,6 +12,7 @@ internal static class LastMessages
 {
     private const int Shown = 20;
 
+    /// <summary>Returns the latest messages, delivered or lost, up to the event with the given number.</summary>
     public static IReadOnlyList<MessageLine> Before(Scenario scenario, Recording recording, long number)
     {
         var arrived = recording.Events.Take((int)number).Reverse()

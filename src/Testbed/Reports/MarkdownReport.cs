@@ -3,7 +3,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>The report as a page: a table of scenarios, then what failed, why, and how to see it again.</summary>
+/// <summary>
+/// Renders a <see cref="RunReport"/> as Markdown: a table of scenarios, then each failure with its cause and the
+/// command that repeats it.
+/// </summary>
 internal static class MarkdownReport
 {
     /// <summary>
@@ -23,10 +26,11 @@ internal static class MarkdownReport
         {
             var judged = scenario.Claims.Count(claim => !claim.IsVacuous);
             var held = scenario.Claims.Count(claim => claim is { Verdict: Verdict.Held, IsVacuous: false });
+            var traceHash = scenario.TraceHash == "" ? "" : $"`{scenario.TraceHash}`";
             page.AppendLine(
                 $"| {Cell(scenario.Name)} | {scenario.Verdict.ToString().ToLowerInvariant()} " +
                 $"| {scenario.Seeds} | {held} of {judged} | {Virtual(scenario)} " +
-                $"| {Words.Span(scenario.WallTime)} | {(scenario.TraceHash == "" ? "" : $"`{scenario.TraceHash}`")} |");
+                $"| {Words.Span(scenario.WallTime)} | {traceHash} |");
         }
 
         AppendLimits(page, report);
@@ -49,8 +53,11 @@ internal static class MarkdownReport
 
     private static void AppendLimits(StringBuilder page, RunReport report)
     {
-        var measured = report.Scenarios.SelectMany(scenario => scenario.Limits
-            .Where(limit => limit.Actual is not null).Select(limit => (scenario.Name, Limit: limit))).ToArray();
+        var measured = (
+            from scenario in report.Scenarios
+            from limit in scenario.Limits
+            where limit.Actual is not null
+            select (scenario.Name, Limit: limit)).ToArray();
         if (measured.Length == 0) return;
         page.AppendLine().AppendLine("| scenario | limit | verdict |").AppendLine("|---|---|---|");
         foreach (var (name, limit) in measured)
@@ -59,17 +66,20 @@ internal static class MarkdownReport
                 $"| {limit.Verdict.ToString().ToLowerInvariant()} |");
     }
 
+    /// <summary>Appends a table of the invariants that were not judged in every run, with the reasons.</summary>
     private static void AppendJudgements(StringBuilder page, RunReport report)
     {
         var rows = new List<string>();
         foreach (var scenario in report.Scenarios)
         {
-            var idle = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-            foreach (var claim in idle[false].Where(claim => claim.Judgements.Judged < claim.Judgements.Runs))
+            var exercised = scenario.Claims.Where(claim => claim.Judgements.Overall != Judgement.NotExercised);
+            foreach (var claim in exercised.Where(claim => claim.Judgements.Judged < claim.Judgements.Runs))
                 rows.Add($"| {Cell(scenario.Name)} | {claim.Id} | {JudgementText.Percent(claim.Judgements)} "
                     + $"| {string.Join("; ", JudgementText.Reasons(claim.Judgements))} |");
-            if (string.Join(", ", idle[true].Select(claim => claim.Id)) is { Length: > 0 } ids)
-                rows.Add($"| {Cell(scenario.Name)} | {ids} | 0 % | not exercised |");
+
+            var notExercised = scenario.Claims.Where(claim => claim.Judgements.Overall == Judgement.NotExercised);
+            var ids = string.Join(", ", notExercised.Select(claim => claim.Id));
+            if (ids.Length > 0) rows.Add($"| {Cell(scenario.Name)} | {ids} | 0 % | not exercised |");
         }
 
         if (rows.Count == 0) return;
@@ -86,6 +96,7 @@ internal static class MarkdownReport
         if (claim.Failures.FirstOrDefault() is { Why: { } why } first) AppendWhy(page, first, why);
     }
 
+    /// <summary>Appends the causes of a failure, and a Mermaid sequence diagram of the messages before it.</summary>
     private static void AppendWhy(StringBuilder page, FailedRun run, Why why)
     {
         page.AppendLine().AppendLine($"Why, with seed {run.Seed}:").AppendLine().AppendLine("```text");
@@ -94,15 +105,16 @@ internal static class MarkdownReport
         if (why.Messages.Count == 0) return;
         page.AppendLine().AppendLine("The last messages before it:").AppendLine();
         page.AppendLine("```mermaid").AppendLine("sequenceDiagram");
-        string[] nodes = [.. why.Messages.SelectMany(each => new[] { each.From, each.To }).Distinct().Order(
-            StringComparer.Ordinal)];
+        var endpoints = why.Messages.SelectMany(message => new[] { message.From, message.To });
+        string[] nodes = [.. endpoints.Distinct().Order(StringComparer.Ordinal)];
         foreach (var (index, node) in nodes.Index()) page.AppendLine($"  participant n{index} as {node}");
         foreach (var each in why.Messages)
         {
             var from = Array.IndexOf(nodes, each.From);
             var to = Array.IndexOf(nodes, each.To);
             var lost = each.IsLost ? " (lost)" : "";
-            page.AppendLine($"  n{from}{(each.IsLost ? "-x" : "->>")}n{to}: {Words.Moment(each.At)} {each.Name}{lost}");
+            var arrow = each.IsLost ? "-x" : "->>";
+            page.AppendLine($"  n{from}{arrow}n{to}: {Words.Moment(each.At)} {each.Name}{lost}");
         }
 
         page.AppendLine("```");

@@ -18,7 +18,7 @@ internal static class MeasuredTable
         foreach (var row in rows) page.AppendLine(row);
     }
 
-    /// <summary>For a terminal: the longest value of each measured time.</summary>
+    /// <summary>Formats, for a terminal, the largest value of each time metric and the seed that produced it.</summary>
     public static IEnumerable<string> Times(ScenarioReport scenario)
     {
         string[] lines =

@@ -16,8 +16,12 @@ internal sealed record MessageRates(
         var others = new long[seconds];
         var lost = new long[seconds];
         foreach (var recorded in recording.Events)
-            if (recorded.Content is Message)
-                (recorded.Content is Nodes.Heartbeat ? beats : others)[recorded.Time / TimeSpan.TicksPerSecond]++;
+        {
+            if (recorded.Content is not Message) continue;
+            var counts = recorded.Content is Nodes.Heartbeat ? beats : others;
+            counts[recorded.Time / TimeSpan.TicksPerSecond]++;
+        }
+
         foreach (var packet in recording.Lost) lost[packet.Time / TimeSpan.TicksPerSecond]++;
         return new MessageRates(beats, others, lost);
     }

@@ -30,6 +30,7 @@ internal static class Plots
         var values = results.Report.Metrics.Of(ResourcesTestbed.FailoverSeconds.Name);
         var plot = new Plot();
         double[] seconds = [.. values.Select(value => value / 1e6)];
+        // The step curve starts at 0 %, so the shortest time appears twice.
         double[] ends = [seconds[0], .. seconds];
         double[] shares = [.. ends.Select((_, index) => 100.0 * index / values.Count)];
         var line = plot.Add.Scatter(ends, shares, Color.FromHex("#4477AA"));
@@ -38,7 +39,8 @@ internal static class Plots
         line.LineWidth = 2;
         foreach (var percent in new[] { 50, 99 })
         {
-            var at = seconds[Math.Max(0, (int)Math.Ceiling(percent / 100.0 * seconds.Length) - 1)];
+            var rank = (int)Math.Ceiling(percent / 100.0 * seconds.Length);
+            var at = seconds[Math.Max(0, rank - 1)];
             var mark = plot.Add.VerticalLine(at, 1, Color.FromHex("#CC6677"), LinePattern.Dashed);
             mark.Text = $"p{percent}";
             mark.LabelOppositeAxis = true;
@@ -112,6 +114,7 @@ internal static class Plots
 
     private static void Add(Plot plot, string name, IReadOnlyList<long> rates, string color)
     {
+        // Each point is drawn in the middle of the second that it counts.
         double[] seconds = [.. rates.Select((_, index) => index + 0.5)];
         var line = plot.Add.Scatter(seconds, rates.Select(rate => (double)rate).ToArray(), Color.FromHex(color));
         line.MarkerSize = 0;

@@ -3,7 +3,9 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>A remark as a report shows it.</summary>
+/// <summary>
+/// A remark, which is a warning about missing evidence such as a step that never ran, added up over a scenario's runs.
+/// </summary>
 /// <param name="Remark">The remark as worded by the run with the first seed.</param>
 /// <param name="Runs">The number of runs that the remark applies to.</param>
 internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
@@ -29,7 +31,8 @@ internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
         json.WriteEndObject();
     }
 
-    /// <exception cref="InvalidOperationException">The element has a kind or a value of another type.</exception>
+    /// <summary>Reads a remark that <see cref="Write"/> stored.</summary>
+    /// <exception cref="InvalidOperationException">The kind is unknown, or a value has the wrong JSON type.</exception>
     public static ReportedRemark Read(JsonElement json)
     {
         var kind = Enum.GetValues<RemarkKind>().Single(each => NameOf(each) == json.GetProperty("kind").GetString());
@@ -84,7 +87,7 @@ internal sealed class RemarkTally
            select each,
     ];
 
-    /// <summary>Writes nothing if there are none.</summary>
+    /// <summary>Writes the remarks as a JSON array property. Writes nothing if there are none.</summary>
     public static void Write(IReadOnlyList<ReportedRemark> remarks, Utf8JsonWriter json)
     {
         if (remarks.Count == 0) return;

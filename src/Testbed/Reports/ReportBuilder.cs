@@ -36,13 +36,19 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         _hash.Append(Encoding.ASCII.GetBytes(run.TraceHash));
         foreach (var claim in run.Claims)
         {
-            // A generated workload brings a claim that other seeds lack.
+            // A generated workload may add a claim that earlier seeds did not have.
             if (!_claims.TryGetValue((claim.Kind, claim.Id), out var sum))
-                _claims.Add((claim.Kind, claim.Id), sum = new ClaimSum(claim));
+            {
+                sum = new ClaimSum(claim);
+                _claims.Add((claim.Kind, claim.Id), sum);
+            }
+
             sum.Add(run.Seed, claim, FailuresShown, command.RepeatSeed(run.Seed));
         }
     }
 
+    /// <summary>Builds the report from all runs that were added.</summary>
+    /// <param name="difference">How two runs of the same seed differed. Empty if none did.</param>
     public ScenarioReport Finish(TimeSpan wallTime, IReadOnlyList<LimitResult> limits, string difference = "")
     {
         var complete = seeds.ToString() == scenario.Seeds.ToString();
@@ -51,6 +57,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             .Concat(limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict))
             .ToArray();
         var (verdict, note) = Judge(verdicts, difference);
+        var shownRun = _firstFailed ?? _first;
         return new ScenarioReport(
             world,
             scenario.FileName,
@@ -64,16 +71,16 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             TraceHash,
             claims,
             limits,
-            (_firstFailed ?? _first)?.Story ?? [],
+            shownRun?.Story ?? [],
             note,
             command.Repeat(seeds))
         {
-            ShownSeed = (_firstFailed ?? _first)?.Seed ?? 0,
+            ShownSeed = shownRun?.Seed ?? 0,
             Testbed = scenario.Testbed,
             Excused = _excused,
             Remarks = _remarks.Reported(_runs),
             Outcome = scenario.Outcome,
-            Histories = (_firstFailed ?? _first)?.Histories ?? [],
+            Histories = shownRun?.Histories ?? [],
         };
     }
 
@@ -95,6 +102,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         return verdicts.Contains(Verdict.Undecided) ? (RunVerdict.Undecided, "") : (RunVerdict.Passed, "");
     }
 
+    /// <summary>Adds up one claim over all runs, and keeps the first few runs that got its worst verdict.</summary>
     private sealed class ClaimSum(ClaimOutcome claim)
     {
         private readonly List<FailedRun> _failures = [];
@@ -110,7 +118,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             if (outcome.Verdict == Verdict.Held) return;
             if (IsWorse(outcome.Verdict))
             {
-                // From now on, show the failed runs instead of the undecided ones.
+                // Report only the runs with the worst verdict: a failed run displaces the undecided ones.
                 _worst = outcome.Verdict;
                 _failures.Clear();
                 _count = 0;
@@ -133,13 +141,14 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             if (kind != ClaimReport.Sometimes)
                 return new ClaimReport(id, kind, text, line, _worst, _count, _failures) { Judgements = _judgements };
             if (_seen) return new ClaimReport(id, kind, text, line, Verdict.Held, FailureCount: 0, Failures: []);
-            // If no seed at all saw it, the scenario does not test what it claims. For a subset of the seeds, that is
-            // no error.
+            // A 'sometimes' claim that no run satisfied fails only if all of the scenario's seeds were run. With a
+            // subset, it stays undecided, because one of the other seeds may satisfy it.
             return complete
                 ? new ClaimReport(id, kind, text, line, Verdict.Failed, _count, _failures)
                 : new ClaimReport(id, kind, text, line, Verdict.Undecided, FailureCount: 0, Failures: []);
         }
 
+        /// <summary>Compares with the worst verdict so far, in the order held, undecided, failed.</summary>
         private bool IsWorse(Verdict verdict) =>
             verdict != _worst && (_worst == Verdict.Held || verdict == Verdict.Failed);
     }

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ReproText
 {
-    /// <summary>The option by which a run goes on after a broken claim.</summary>
+    /// <summary>The option that makes a run continue after a claim has failed.</summary>
     public const string KeepGoing = "--keep-going";
 
     public static void Write(ScenarioResults results, Stream stream)

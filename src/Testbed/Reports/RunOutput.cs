@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Ocf.Cli;
 
-/// <summary>The options of every command that runs scenarios, and what they do.</summary>
+/// <summary>Defines the output options of all commands that run scenarios, and prints their report.</summary>
 internal static class RunOutput
 {
     public const string Strict = "--strict";

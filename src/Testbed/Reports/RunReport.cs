@@ -19,7 +19,7 @@ internal sealed record RunReport(DateTimeOffset StartedAt, TimeSpan WallTime, IR
         _ => Cli.ExitCode.Success,
     };
 
-    /// <summary>The report under <c>--strict</c>, in which a remark fails its scenario.</summary>
+    /// <summary>Returns the report under <c>--strict</c>, in which a remark fails its scenario.</summary>
     public RunReport Strictly() => this with { Scenarios = [.. Scenarios.Select(scenario => scenario.Strictly())] };
 }
 
@@ -33,11 +33,11 @@ internal enum RunVerdict
     /// <summary>The same seed gave two different runs.</summary>
     Nondeterministic,
 
-    /// <summary>Something broke in Ocf itself.</summary>
+    /// <summary>A run hit a bug in Ocf itself.</summary>
     Bug,
 }
 
-/// <summary>One scenario, over all the seeds that it was run with.</summary>
+/// <summary>The result of one scenario over all the seeds that it was run with.</summary>
 /// <param name="World">Where it ran: <c>sim</c> or <c>real</c>.</param>
 /// <param name="TraceHash">
 /// The trace hash of the only run, or a hash over the hashes of all runs in the order of their seeds.
@@ -62,10 +62,10 @@ internal sealed record ScenarioReport(
     string Note,
     string Repeat)
 {
-    /// <summary>The <see cref="World"/> in which a run is a function of its seed.</summary>
+    /// <summary>The <see cref="World"/> value for simulated runs.</summary>
     public const string Simulated = "sim";
 
-    /// <summary>The <see cref="World"/> of real processes.</summary>
+    /// <summary>The <see cref="World"/> value for runs with real processes.</summary>
     public const string Real = "real";
 
     /// <summary>The testbed that judged the runs.</summary>
@@ -74,7 +74,7 @@ internal sealed record ScenarioReport(
     /// <summary>The seed of the run that is shown event by event: the first that failed, or else the first.</summary>
     public ulong ShownSeed { get; init; } = Seeds.All().FirstOrDefault();
 
-    /// <summary>What the runs measured; empty if no results are wanted.</summary>
+    /// <summary>The values that the runs measured. Empty if no results folder was requested.</summary>
     public MetricTable Metrics { get; init; } = new(StandardTestbed.Testbed);
 
     /// <summary>The metrics of the previous run in the same results folder, or null if there was none.</summary>
@@ -86,6 +86,7 @@ internal sealed record ScenarioReport(
     /// <summary>All simulated runs that did not hold.</summary>
     public FailureGroups Groups { get; init; } = new();
 
+    /// <summary>Counts the runs in which an exemption applied.</summary>
     public ExcusedRuns Excused { get; init; } = new();
 
     /// <summary>The coverage of the runs, or null if it is not measured.</summary>
@@ -108,6 +109,7 @@ internal sealed record ScenarioReport(
     /// <summary>Whether the <see cref="Remarks"/> count as failures.</summary>
     public bool RemarksFail { get; init; }
 
+    /// <summary>Applies <c>--strict</c>: a scenario that is expected to pass fails if it has a remark.</summary>
     public ScenarioReport Strictly()
     {
         if (Remarks.Count == 0 || Outcome != Outcome.Pass) return this;
@@ -139,7 +141,7 @@ internal sealed record ClaimReport(
 
     public JudgementCounts Judgements { get; init; } = new();
 
-    /// <summary>An invariant that passes although no run has judged it.</summary>
+    /// <summary>Whether this is an invariant that passes although no run has judged it.</summary>
     public bool IsVacuous => Verdict == Verdict.Held && Judgements is { Runs: > 0, Judged: 0 };
 
     /// <summary>
@@ -150,6 +152,7 @@ internal sealed record ClaimReport(
 }
 
 /// <summary>One run in which a claim failed.</summary>
+/// <param name="Repeat">The command that repeats the run.</param>
 internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, string Explanation, string Repeat)
 {
     /// <summary>The causes of the failure. Set only for the first failure of each claim.</summary>
@@ -158,10 +161,10 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
     /// <summary>What the nodes were waiting for. Null for a safety failure, and on real nodes.</summary>
     public Standstill? Status { get; init; }
 
-    /// <summary>The causes and the waits, a line each.</summary>
+    /// <summary>The lines that describe the causes of the failure and what the nodes were waiting for.</summary>
     public IEnumerable<string> Details => [.. Why?.Lines() ?? [], .. Status?.Lines() ?? []];
 
-    /// <summary>Safety or liveness, the seed, the time, the nodes, and what happened.</summary>
+    /// <summary>A one-line summary: safety or liveness, the seed, the time, the nodes, and the explanation.</summary>
     public string Headline
     {
         get
@@ -173,10 +176,13 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
     }
 }
 
-/// <summary>One thing that happened, in words.</summary>
+/// <summary>One event in the readable timeline of a run.</summary>
 /// <param name="Node">The node that it is about; empty for the scenario itself.</param>
 internal sealed record StoryLine(TimeSpan At, string Node, string Kind, string Text)
 {
-    public static StoryLine Of(KeyEvent change, ClusterConfiguration cluster) => new(
-        new TimeSpan(change.Time), change.Node is { } node ? cluster.NameOf(node) : "", change.What.Kind, change.Text);
+    public static StoryLine Of(KeyEvent change, ClusterConfiguration cluster)
+    {
+        var nodeName = change.Node is { } node ? cluster.NameOf(node) : "";
+        return new(new TimeSpan(change.Time), nodeName, change.What.Kind, change.Text);
+    }
 }

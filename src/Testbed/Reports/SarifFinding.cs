@@ -7,6 +7,10 @@ namespace Ocf.Cli;
 internal sealed record SarifFinding(
     string Rule, string Title, string Help, int Line, Verdict Verdict, string Message, Why? Why, string Repeat)
 {
+    /// <summary>
+    /// Lists the checks of a scenario: its claims, its limits, its remarks under <c>--strict</c>, and one check that
+    /// the runs were deterministic and hit no bug in Ocf.
+    /// </summary>
     public static IEnumerable<SarifFinding> All(ScenarioReport scenario)
     {
         foreach (var claim in scenario.Claims)

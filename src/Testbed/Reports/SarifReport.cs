@@ -6,9 +6,9 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The report for editors and code scanning (SARIF 2.1.0): a rule for each claim, a result where one failed, at the
-/// claim's line, with the step that mattered and the causal chain as a code flow. A scenario that is meant to fail and
-/// does has no results.
+/// Writes the report as SARIF 2.1.0, for editors and code scanning. Each claim is a rule. A failure is a result at the
+/// claim's line, with the step that probably caused it as a related location and the causal chain as a code flow. A
+/// scenario that is expected to fail, and does, has no results.
 /// </summary>
 internal static class SarifReport
 {

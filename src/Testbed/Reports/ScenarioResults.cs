@@ -33,6 +33,10 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
     public Recording Recording =>
         Shown.Recording ?? throw new InvalidOperationException("a run that was to be recorded was not");
 
+    /// <summary>
+    /// The shown run, repeated on first use to capture its trace. A trace ends at the first failure, so this run can
+    /// serve as <see cref="Shown"/> only if the original run stopped there too.
+    /// </summary>
     private (RunResult Run, RunTrace Trace) Recorded => _shown ??= RunTrace.Record(
         Scenario, Report.ShownSeed, RunOptions.Default with { Record = Report.Options.StopAtBrokenClaim },
         ProgramText.Identity, search: "");

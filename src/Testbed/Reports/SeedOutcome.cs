@@ -4,7 +4,7 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>The outcome of one simulated or real run of a scenario, reduced to what a report needs.</summary>
-/// <param name="Bug">What broke in Ocf itself, which ended the run; empty if nothing did.</param>
+/// <param name="Bug">The bug in Ocf itself that ended the run. Empty if there was none.</param>
 internal sealed record SeedOutcome(
     ulong Seed,
     string TraceHash,
@@ -22,9 +22,11 @@ internal sealed record SeedOutcome(
     public IReadOnlyList<Remark> Remarks { get; init; } = [];
 }
 
-/// <summary>One claim, or one of the standard invariants, in one run.</summary>
+/// <summary>The outcome of one claim, or of one standard invariant, in one run.</summary>
 /// <param name="Kind">The keyword in the scenario (<c>always</c>, ...), or <c>invariant</c>.</param>
-/// <param name="Seen">A <c>sometimes</c> was true in this run; one run that saw it is enough.</param>
+/// <param name="Seen">
+/// Whether a <c>sometimes</c> claim came true in this run. One such run is enough for the claim to hold.
+/// </param>
 internal sealed record ClaimOutcome(
     string Id,
     string Kind,

@@ -38,6 +38,7 @@ internal static class ShivizLog
         var sendings = SendingsIn(results.Recording);
         var first = FirstEvent(results, sendings);
         var changes = results.Shown.Story.ToLookup(each => each.Number);
+        // Changes with the number 0 precede the first event, so they belong only in a log that starts there.
         if (first == 1)
             foreach (var key in changes[0])
                 yield return Entry(clocks, key.Number, HostOf(results, key), key.Time, key.Text);
@@ -79,6 +80,7 @@ internal static class ShivizLog
         EventWords.IsTelling(recorded.Content)
         || (recorded.Node is { } node && sendings.GetValueOrDefault(recorded.Number).Contains(node));
 
+    /// <summary>Returns the number of the earliest event from which the log fits into <see cref="MaxLines"/>.</summary>
     private static long FirstEvent(ScenarioResults results, Dictionary<long, NodeSet> sendings)
     {
         var events = results.Recording.Events;
@@ -86,7 +88,8 @@ internal static class ShivizLog
         var count = 0;
         for (var i = events.Count - 1; i >= 0; i--)
         {
-            count += changes[events[i].Number].Count() + (IsShown(events[i], sendings) ? 1 : 0);
+            count += changes[events[i].Number].Count();
+            if (IsShown(events[i], sendings)) count++;
             if (count > MaxLines) return events[i].Number + 1;
         }
 
@@ -96,9 +99,8 @@ internal static class ShivizLog
     private static string Describe(ScenarioResults results, RecordedEvent recorded)
     {
         var name = EventWords.NameOf(recorded.Content);
-        return recorded.From is { } from
-            ? $"gets {name} from {NameOf(results, from)}"
-            : name == "" ? EventWords.KindOf(recorded) : $"{EventWords.KindOf(recorded)} {name}";
+        if (recorded.From is { } from) return $"gets {name} from {NameOf(results, from)}";
+        return name == "" ? EventWords.KindOf(recorded) : $"{EventWords.KindOf(recorded)} {name}";
     }
 
     private static string HostOf(ScenarioResults results, KeyEvent change) =>

@@ -20,17 +20,28 @@ internal static class SimulatedRun
         Remarks = run.Remarks,
     };
 
-    public static IReadOnlyList<ClaimOutcome> Claims(RunResult run) =>
-    [
-        .. run.Claims.Select(Outcome).Concat(run.Promises.Select(result => Outcome(result, run.VirtualTime)))
-            .Select(each => IsAwaited(each, run) ? each with { Status = run.StandstillAt(each.At) } : each),
-    ];
+    /// <summary>
+    /// Converts the run's claims and invariants. A claim that was waiting for progress also gets the nodes' status.
+    /// </summary>
+    public static IReadOnlyList<ClaimOutcome> Claims(RunResult run)
+    {
+        var claims = run.Claims.Select(Outcome);
+        var invariants = run.Promises.Select(result => Outcome(result, run.VirtualTime));
+        return [.. claims.Concat(invariants).Select(AddStatus)];
+
+        ClaimOutcome AddStatus(ClaimOutcome each) =>
+            IsAwaited(each, run) ? each with { Status = run.StandstillAt(each.At) } : each;
+    }
 
     public static string Hash(ulong hash) => hash.ToString("x16");
 
-    private static bool IsAwaited(ClaimOutcome claim, RunResult run) => claim.Verdict == Verdict.Failed
-        ? claim.Failure == FailureKind.Liveness
-        : claim is { Verdict: Verdict.Undecided, Kind: not ClaimReport.Sometimes } && run.Verdict == Verdict.Undecided;
+    /// <summary>Returns whether the claim is a liveness failure, or is among those that left the run undecided.</summary>
+    private static bool IsAwaited(ClaimOutcome claim, RunResult run)
+    {
+        if (claim.Verdict == Verdict.Failed) return claim.Failure == FailureKind.Liveness;
+        return claim is { Verdict: Verdict.Undecided, Kind: not ClaimReport.Sometimes }
+            && run.Verdict == Verdict.Undecided;
+    }
 
     /// <summary>
     /// Returns the timeline without consecutive duplicates. For example, both a machine and its daemon report a power
@@ -40,8 +51,11 @@ internal static class SimulatedRun
     {
         KeyEvent? last = null;
         foreach (var change in run.Story)
-            if (change.Text != last?.Text || change.Node != last.Node)
-                yield return StoryLine.Of(last = change, scenario.Cluster);
+        {
+            if (change.Text == last?.Text && change.Node == last.Node) continue;
+            last = change;
+            yield return StoryLine.Of(change, scenario.Cluster);
+        }
     }
 
     private static ClaimOutcome Outcome(ClaimResult result) => new(

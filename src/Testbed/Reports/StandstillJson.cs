@@ -30,11 +30,13 @@ internal static class StandstillJson
         json.WriteEndObject();
     }
 
-    public static Standstill? Read(JsonElement failure) => failure.TryGetProperty(Key, out var json)
-        ? new Standstill(
-            new TimeSpan((long)(json.GetProperty("atSeconds").GetDecimal() * TimeSpan.TicksPerSecond)),
-            [.. json.GetProperty("nodes").EnumerateArray().Select(ReadNode)])
-        : null;
+    /// <summary>Reads the status from a failure's JSON object. Returns null if it has none.</summary>
+    public static Standstill? Read(JsonElement failure)
+    {
+        if (!failure.TryGetProperty(Key, out var json)) return null;
+        var at = new TimeSpan((long)(json.GetProperty("atSeconds").GetDecimal() * TimeSpan.TicksPerSecond));
+        return new Standstill(at, [.. json.GetProperty("nodes").EnumerateArray().Select(ReadNode)]);
+    }
 
     private static NodeWaits ReadNode(JsonElement json) => new(
         Text(json.GetProperty("node")), Text(json.GetProperty("state")),

@@ -36,7 +36,11 @@ internal sealed class VectorClocks
     private SortedDictionary<string, long> ClockOf(string host)
     {
         if (!_clocks.TryGetValue(host, out var clock))
-            _clocks.Add(host, clock = new SortedDictionary<string, long>(StringComparer.Ordinal));
+        {
+            clock = new SortedDictionary<string, long>(StringComparer.Ordinal);
+            _clocks.Add(host, clock);
+        }
+
         return clock;
     }
 

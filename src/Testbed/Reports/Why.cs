@@ -1,6 +1,6 @@
 namespace Ocf.Cli;
 
-/// <summary>Why a claim failed in one run: what led to it, and what the scenario had done by then.</summary>
+/// <summary>Explains why a claim failed in one run, for the reports: the causal chain and the active faults.</summary>
 /// <param name="Nodes">The nodes that the failure concerns.</param>
 /// <param name="Because">The causal chain, latest first: the failure itself, then its cause, and so on.</param>
 /// <param name="Faults">The active faults, in the order in which they began.</param>
@@ -13,7 +13,7 @@ internal sealed record Why(
     /// <summary>The step that most likely caused the failure, or null if no fault was active.</summary>
     public FaultLine? Culprit => Faults.LastOrDefault(fault => fault.IsCause) ?? Faults.LastOrDefault();
 
-    /// <summary>What led to the failure, and what was in force, a line each.</summary>
+    /// <summary>Formats one line for each cause in the chain, and then one for each active fault.</summary>
     public IEnumerable<string> Lines()
     {
         var width = Because.Max(line => line.Node.Length);
@@ -27,7 +27,7 @@ internal sealed record Why(
     }
 }
 
-/// <summary>A step of the scenario that was in force.</summary>
+/// <summary>A fault, injected by a step of the scenario, that was active when a claim failed.</summary>
 /// <param name="Step">Its index in the scenario.</param>
 /// <param name="Line">Its line in the scenario file.</param>
 /// <param name="IsCause">Whether one of its effects is in the causal chain.</param>

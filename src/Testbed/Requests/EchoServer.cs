@@ -30,7 +30,12 @@ internal static class EchoServer
         using (client)
         {
             var bytes = new byte[MostBytes];
-            while (client.Receive(bytes) is > 0 and var length) client.Send(bytes.AsSpan(0, length));
+            while (true)
+            {
+                var length = client.Receive(bytes);
+                if (length <= 0) return;
+                client.Send(bytes.AsSpan(0, length));
+            }
         }
     }
 }

@@ -19,12 +19,13 @@ internal sealed class InProcessLocks
     private readonly Queue<Event> _events = [];
     private ulong _calls;
 
+    /// <summary>Creates a lock manager and tells it that it is the only member of a quorate view.</summary>
     public InProcessLocks() =>
         Run(new QuorumDecided(
             new View(new ViewId(Epoch: 1, Self), [new Member(Self, Incarnation: 1, Born: 1)], [1], FeatureLevel.Locks),
             Quorate: true));
 
-    /// <returns>How many ticks it took to take and release a lock.</returns>
+    /// <summary>Acquires and releases one lock, and returns the elapsed time in ticks.</summary>
     public long Turn()
     {
         var began = Stopwatch.GetTimestamp();
@@ -36,15 +37,21 @@ internal sealed class InProcessLocks
         return Stopwatch.GetElapsedTime(began).Ticks;
     }
 
+    /// <summary>
+    /// Feeds an event to the lock manager, followed by every message that it sends as a result. Returns its last answer
+    /// to the client, or null if it gave none.
+    /// </summary>
     private ClientAnswer? Run(Event first)
     {
         ClientAnswer? answer = null;
-        for (_events.Enqueue(first); _events.TryDequeue(out var next); _effects.Clear())
+        _events.Enqueue(first);
+        while (_events.TryDequeue(out var next))
         {
             _manager.Step(new Input(Now: default, Self, next), _effects);
             for (var i = 0; i < _effects.Count; i++)
                 if (_effects[i].Event is Answered answered) answer = answered.Answer;
                 else if (_effects[i].Kind == EffectKind.Send) _events.Enqueue(_effects[i].Event);
+            _effects.Clear();
         }
 
         return answer;

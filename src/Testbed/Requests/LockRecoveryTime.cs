@@ -3,13 +3,18 @@ using Ocf.Client;
 
 namespace Ocf.Cli;
 
-/// <summary>How long two nodes need to take over the locks that a third one has mastered.</summary>
+/// <summary>
+/// Measures, for <c>ocf real locks</c>, how long two nodes need to take over as masters of a killed node's locks.
+/// </summary>
 internal static class LockRecoveryTime
 {
     /// <summary>
     /// The number of the lost node's locks that a client waits for. It is large enough that both new masters get some.
     /// </summary>
     private const int Awaited = 16;
+
+    /// <summary>The number of lock requests that are in flight at once.</summary>
+    private const int BatchSize = 1000;
 
     /// <param name="nodes">
     /// The three nodes. The last one, n3, is the master of all locks, and clients on the others hold them.
@@ -25,13 +30,17 @@ internal static class LockRecoveryTime
         Task<LockHold[]> TakeAsync(IEnumerable<int> numbers, Func<int, int> node) =>
             Task.WhenAll(numbers.Select(i => spaces[node(i)].AcquireAsync($"orders/{i}", cancellation: stop)));
 
+        // n1 and n2 hold the bulk of the locks. n3 holds a few more and n1 waits for these, so that their grant marks
+        // the end of the recovery.
         var held = new List<LockHold>();
-        foreach (var some in Enumerable.Range(0, locks).Chunk(1000)) held.AddRange(await TakeAsync(some, i => i % 2));
+        foreach (var some in Enumerable.Range(0, locks).Chunk(BatchSize))
+            held.AddRange(await TakeAsync(some, i => i % 2));
         await TakeAsync(Enumerable.Range(locks, Awaited), _ => 2);
         var waiting = TakeAsync(Enumerable.Range(locks, Awaited), _ => 0);
         await Task.Delay(TimeSpan.FromSeconds(1), stop);
         await using var views = nodes[0].WatchMembershipAsync(stop).GetAsyncEnumerator(stop);
         await views.MoveNextAsync();
+
         TimeSpan Used() => processes[0].ProcessorTime + processes[1].ProcessorTime;
         var before = Used();
         var clock = Stopwatch.StartNew();
@@ -41,7 +50,9 @@ internal static class LockRecoveryTime
         await waiting;
         var granted = clock.Elapsed;
         var used = Used() - before;
-        foreach (var some in held.Chunk(1000))
+
+        // The survivors must still hold all their locks.
+        foreach (var some in held.Chunk(BatchSize))
         {
             var stolen = await Task.WhenAll(some.Select(hold => spaces[0].TryAcquireAsync(hold.Name)));
             if (stolen.Any(hold => hold is not null) || some.Any(hold => hold.Lost.IsCancellationRequested))

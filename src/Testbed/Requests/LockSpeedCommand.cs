@@ -89,23 +89,27 @@ internal static class LockSpeedCommand
         }
     }
 
+    /// <summary>Measures local locks, locks that two nodes use, and the handover of a lock between nodes.</summary>
     private static IEnumerable<RequestsRow> Measure(ClusterLocks here, ClusterLocks there, int rounds)
     {
         long[] Turn(Func<int, string> name) => TurnAsync(here, name).GetAwaiter().GetResult();
+        // Warm up. This result is discarded.
         RequestsRow.Of("warm", rounds, () => Turn(_ => "own"));
         yield return RequestsRow.Of("taken and released, on the node that uses it", rounds, () => Turn(_ => "own"));
         // While two nodes use a lock, its master decides on it. The masters are spread evenly over all nodes.
-        var shared = Enumerable.Range(0, 30).Select(i => $"shared/{i}").ToArray();
+        const int sharedCount = 30;
+        var shared = Enumerable.Range(0, sharedCount).Select(i => $"shared/{i}").ToArray();
         var kept = shared.Select(name => there.AcquireAsync(name, LockMode.Null).GetAwaiter().GetResult()).ToArray();
-        Turn(i => shared[i % 30]);
+        Turn(i => shared[i % sharedCount]);
         yield return RequestsRow.Of(
-            "taken and released, where two nodes use it", rounds, () => Turn(i => shared[i % 30]));
+            "taken and released, where two nodes use it", rounds, () => Turn(i => shared[i % sharedCount]));
         foreach (var hold in kept) hold.ReleaseAsync().GetAwaiter().GetResult();
         yield return RequestsRow.Of(
             "handed over to a program on another node", rounds,
             () => HandOverAsync(here, there).GetAwaiter().GetResult());
     }
 
+    /// <summary>Acquires and releases locks for one round, and returns the duration of each pair in ticks.</summary>
     private static async Task<long[]> TurnAsync(ClusterLocks locks, Func<int, string> name)
     {
         var took = new long[Turns];
@@ -134,6 +138,7 @@ internal static class LockSpeedCommand
             var began = Stopwatch.GetTimestamp();
             socket.Send(ClientFrames.Encode(new ClientAsk(call, take)));
             socket.Receive(answer);
+            // An empty request ends the call, which releases the lock.
             socket.Send(ClientFrames.Encode(new ClientAsk(call, Request: null)));
             took[i] = Stopwatch.GetElapsedTime(began).Ticks;
         }
@@ -141,12 +146,16 @@ internal static class LockSpeedCommand
         return took;
     }
 
+    /// <summary>
+    /// Passes one lock back and forth between two nodes. Returns the ticks from each release to the next grant.
+    /// </summary>
     private static async Task<long[]> HandOverAsync(ClusterLocks here, ClusterLocks there)
     {
         var took = new long[Turns];
         var hold = await here.AcquireAsync("passed").ConfigureAwait(false);
         for (var i = 0; i < Turns; i++)
         {
+            // Start the clock only when the holder has been notified that the other node is waiting.
             var wanted = new TaskCompletionSource();
             await using var wanting = hold.Wanted.Register(wanted.SetResult).ConfigureAwait(false);
             var next = (i % 2 == 0 ? there : here).AcquireAsync("passed");

@@ -12,6 +12,7 @@ internal sealed class PinnedProcess : IDisposable
 
     private readonly Process _process;
 
+    /// <summary>Starts the process on the last core, and waits until its socket exists.</summary>
     /// <param name="socket">The socket on which the process listens once it is ready.</param>
     public PinnedProcess(string socket, params string[] arguments)
     {
@@ -20,15 +21,19 @@ internal sealed class PinnedProcess : IDisposable
             Real.Launch.Find("taskset"), ["-c", core, InstalledPrograms.Node, .. arguments])
         {
             RedirectStandardError = true,
-            // As './ocf node run' sets it.
+            // Use the same size of GC generation 0 as './ocf node run' does.
             Environment = { ["DOTNET_GCgen0size"] = "1000000" },
         }) ?? throw new CommandFailure(ExitCode.Unavailable, "'taskset' does not start; install util-linux");
         var received = "";
         _process.ErrorDataReceived += (_, line) => received = line.Data ?? received;
         _process.BeginErrorReadLine();
-        for (var clock = Stopwatch.StartNew(); !File.Exists(socket); Thread.Sleep(Pause))
+        var clock = Stopwatch.StartNew();
+        while (!File.Exists(socket))
+        {
             if (_process.HasExited || clock.Elapsed > Timeout)
                 throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {received}");
+            Thread.Sleep(Pause);
+        }
     }
 
     public TimeSpan ProcessorTime => _process.TotalProcessorTime;

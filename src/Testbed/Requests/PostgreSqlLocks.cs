@@ -8,7 +8,7 @@ internal static class PostgreSqlLocks
 {
     private const string Home = "/usr/lib/postgresql";
 
-    /// <returns>Nothing where PostgreSQL is not installed.</returns>
+    /// <summary>Returns one row of results, or none if PostgreSQL is not installed.</summary>
     public static IEnumerable<RequestsRow> Measure(int rounds, int turns)
     {
         if (!Directory.Exists(Home)) return [];
@@ -37,8 +37,8 @@ internal static class PostgreSqlLocks
     }
 
     /// <summary>
-    /// Runs <c>pgbench</c> and returns the duration of each turn in ticks. The third field of each log line has it in
-    /// microseconds.
+    /// Runs <c>pgbench</c> and returns the duration of each lock and unlock in ticks. The third field of each log line
+    /// has it in microseconds.
     /// </summary>
     private static long[] Turn(string programs, string folder, int turns)
     {

@@ -22,7 +22,8 @@ internal sealed class RequestLoad : IDisposable
         _clients = [.. Enumerable.Range(0, clients).Select(_ => Connect(path))];
         // The state does not change, so every answer is like the first one.
         _clients[0].Send(request);
-        _answer = _heard[.._clients[0].Receive(_heard)];
+        var answerLength = _clients[0].Receive(_heard);
+        _answer = _heard[..answerLength];
     }
 
     public void Dispose()
@@ -31,18 +32,20 @@ internal sealed class RequestLoad : IDisposable
     }
 
     /// <summary>
-    /// Sends the given number of requests, one every <paramref name="gap"/>, and returns the latency of each. If no
-    /// client is free, a request waits, and its latency counts from when it was due.
+    /// Sends the given number of requests, one every <paramref name="gap"/>, and returns the latency of each in ticks.
+    /// If no client is free, a request waits, and its latency counts from when it was due.
     /// </summary>
     /// <param name="gap">If zero, each client sends again as soon as it has its answer.</param>
     public long[] Measure(int questions, TimeSpan gap)
     {
         var took = new long[questions];
         var free = new Queue<Socket>(_clients);
-        var asking = new List<(Socket Program, long Due)>();
+        var asking = new List<(Socket Client, long Due)>();
         var start = Stopwatch.GetTimestamp();
         var ticks = (long)(gap.TotalSeconds * Stopwatch.Frequency);
-        for (int asked = 0, answered = 0; answered < questions;)
+        var asked = 0;
+        var answered = 0;
+        while (answered < questions)
         {
             var now = Stopwatch.GetTimestamp();
             var due = ticks == 0 ? now : start + asked * ticks;
@@ -55,10 +58,10 @@ internal sealed class RequestLoad : IDisposable
 
             for (var i = asking.Count - 1; i >= 0; i--)
             {
-                if (asking[i].Program.Available < _answer.Length) continue;
+                if (asking[i].Client.Available < _answer.Length) continue;
                 took[answered++] = Stopwatch.GetElapsedTime(asking[i].Due).Ticks;
-                Receive(asking[i].Program);
-                free.Enqueue(asking[i].Program);
+                Receive(asking[i].Client);
+                free.Enqueue(asking[i].Client);
                 asking.RemoveAt(i);
             }
         }

@@ -35,12 +35,14 @@ internal static class RequestsCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
+            // The command starts itself with the hidden option to run the echo server in a separate process.
             if (parsed.GetValue(echo) is { } path)
             {
                 EchoServer.Run(path);
                 return;
             }
 
+            // A round lasts half a second.
             var rows = await MeasureAsync(2 * parsed.GetValue(seconds), stop);
             RequestsReport.WriteTable(rows, terminal.Output);
             TextFile.Save(
@@ -98,8 +100,8 @@ internal static class RequestsCommand
     }
 
     /// <summary>
-    /// Builds a request that reads one entry from the node's local copy of the replicated state. The key pads it to the
-    /// wanted size.
+    /// Builds a request that reads one entry from the node's local copy of the replicated state. The key is lengthened
+    /// until the request has at least <see cref="Bytes"/> bytes.
     /// </summary>
     private static (byte[] Request, string Key) Question()
     {

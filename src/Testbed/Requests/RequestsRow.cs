@@ -12,6 +12,8 @@ internal sealed record RequestsRow(string Name, long Rate, TimeSpan Median, Time
     /// </summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Runs a measurement for several rounds, and summarizes all its latencies.</summary>
+    /// <param name="measure">Runs one round, and returns the latency of each request in ticks.</param>
     public static RequestsRow Of(string name, int rounds, Func<long[]> measure)
     {
         var all = new List<long>();

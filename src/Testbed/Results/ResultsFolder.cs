@@ -10,8 +10,10 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ResultsFolder
 {
-    /// <summary>A file that every run writes. The run that creates it owns the folder.</summary>
+    /// <summary>A file that every run writes. The run that creates it first owns the folder.</summary>
     private const string FirstFile = "results.json";
+    private const int MaxFolderNameLength = 100;
+
 
     private static readonly ResultFile[] OfBothWorlds =
     [
@@ -37,6 +39,7 @@ internal static class ResultsFolder
 
     private static readonly ResultFile[] Real = [.. OfBothWorlds, new("events.ndjson", EventLines.WriteReal)];
 
+    /// <summary>Writes a results folder for each scenario.</summary>
     /// <param name="scenarios">The scenarios of the report, in the same order.</param>
     /// <param name="hasFonts">
     /// Whether plots can be drawn. If not, a warning is printed and all other files are written.
@@ -64,7 +67,7 @@ internal static class ResultsFolder
         var home = Path.Combine(folder, results.Report.ResultName);
         var seeds = results.Report.Seeds.ToString().Replace("..", "-");
         var name = $"{results.Run.StartedAt.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}-{seeds}";
-        if (name.Length > 100) name = name[..100];
+        if (name.Length > MaxFolderNameLength) name = name[..MaxFolderNameLength];
         var place = CreateUnusedFolder(Path.Combine(home, name));
         foreach (var file in results.Report.World == ScenarioReport.Simulated ? Simulated : Real)
             if (hasFonts || !file.NeedsFonts)

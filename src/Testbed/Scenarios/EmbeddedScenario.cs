@@ -2,10 +2,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>The scenarios that are part of the program itself.</summary>
+/// <summary>Reads the scenarios that are embedded in the assembly as resources.</summary>
 internal static class EmbeddedScenario
 {
-    /// <param name="name">Its place below <c>src/Testbed</c>, such as <c>Demo.demo.yaml</c>.</param>
+    /// <param name="name">The dotted path below <c>src/Testbed</c>, such as <c>Demo.demo.yaml</c>.</param>
     public static Scenario Read(string name) => Parse(Text(name), name);
 
     public static string Text(string name)

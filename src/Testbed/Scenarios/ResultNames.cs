@@ -1,6 +1,6 @@
 namespace Ocf.Cli;
 
-/// <summary>The names under which the scenarios of one command leave their results.</summary>
+/// <summary>Names the results folders of the scenarios that one command runs.</summary>
 internal static class ResultNames
 {
     /// <summary>

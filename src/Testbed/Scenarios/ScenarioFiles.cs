@@ -13,7 +13,7 @@ internal static class ScenarioFiles
         Validators = { RefuseOptions },
     };
 
-    /// <summary>Every file named, and every <c>*.yaml</c> below every folder named, in a fixed order.</summary>
+    /// <summary>Lists every named file, and every <c>*.yaml</c> below every named folder, in a fixed order.</summary>
     public static IReadOnlyList<string> Find(IEnumerable<string> names)
     {
         var found = new List<string>();
@@ -33,7 +33,7 @@ internal static class ScenarioFiles
         var scenarios = new List<Scenario>();
         var bad = 0;
         var results = Find(names).Select(path => (Path: Path.GetFullPath(path), Result: Read(path))).ToList();
-        // A cluster file may lie in the folder of the scenarios that name it.
+        // A cluster file may be in the same folder as the scenarios that refer to it. Skip it: it is not a scenario.
         var clusterFiles = results.Select(each => each.Result.Value?.Naming?.ClusterFile).OfType<string>()
             .Select(Path.GetFullPath).ToHashSet();
         foreach (var (_, result) in results.Where(each => !clusterFiles.Contains(each.Path)))
@@ -63,11 +63,13 @@ internal static class ScenarioFiles
     {
         foreach (var token in result.Tokens)
         {
-            if (token.Value is not ['-', _, ..] || File.Exists(token.Value)) continue;
+            var looksLikeOption = token.Value is ['-', _, ..];
+            if (!looksLikeOption || File.Exists(token.Value)) continue;
             var near = result.Parent is System.CommandLine.Parsing.CommandResult command
                 ? Spelling.NearestOption(command, token.Value)
                 : null;
-            result.AddError($"there is no option '{token.Value}'{(near is null ? "" : $"; did you mean '{near}'?")}");
+            var hint = near is null ? "" : $"; did you mean '{near}'?";
+            result.AddError($"there is no option '{token.Value}'{hint}");
         }
     }
 }

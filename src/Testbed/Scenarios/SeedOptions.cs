@@ -43,7 +43,9 @@ internal static class SeedOptions
         {
             if (ParseRange(part) is not { } range) return null;
             ranges.Add(range);
-            if (range.Count > MaxSeeds || (count += range.Count) > MaxSeeds) return null;
+            if (range.Count > MaxSeeds) return null;
+            count += range.Count;
+            if (count > MaxSeeds) return null;
         }
 
         return ranges;

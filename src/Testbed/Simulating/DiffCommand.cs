@@ -19,8 +19,9 @@ internal static class DiffCommand
         var command = new Command("diff", "Show the first event in which two runs differ") { file, seed, other, twice };
         command.Validators.Add(result =>
         {
-            if (result.GetResult(other) is null == result.GetResult(twice) is null)
-                result.AddError("say either --with-seed B or --twice");
+            var hasOtherSeed = result.GetResult(other) is not null;
+            var hasTwice = result.GetResult(twice) is not null;
+            if (hasOtherSeed == hasTwice) result.AddError("say either --with-seed B or --twice");
         });
         command.SetAction(parsed =>
         {

@@ -12,7 +12,8 @@ internal static class FailureExplainer
     public static ScenarioReport Explain(Scenario scenario, ScenarioReport report)
     {
         var claims = report.Claims.ToArray();
-        foreach (var seed in claims.Where(IsFailure).Select(claim => claim.Failures[0].Seed).Distinct().ToArray())
+        var failingSeeds = claims.Where(IsFailure).Select(claim => claim.Failures[0].Seed).Distinct().ToArray();
+        foreach (var seed in failingSeeds)
         {
             var generated = scenario.For(seed);
             var run = ScenarioRunner.Run(generated, seed, report.Options with { Record = true });
@@ -42,12 +43,11 @@ internal static class FailureExplainer
     private static Why ToWhy(Scenario scenario, RunResult run, Explanation why)
     {
         var names = why.Nodes.Select(scenario.Cluster.NameOf);
-        return new Why(
-            names,
-            [.. why.Chain.Select(line => new StoryLine(
-                line.At, line.Node is { } node ? scenario.Cluster.NameOf(node) : "", "because", line.Text))],
-            [.. why.Faults.Select(fault => new FaultLine(
-                fault.Since, fault.Step, fault.Line, fault.Text, fault.IsCause))])
+        var chain = why.Chain.Select(line => new StoryLine(
+            line.At, line.Node is { } node ? scenario.Cluster.NameOf(node) : "", "because", line.Text));
+        var faults = why.Faults.Select(fault => new FaultLine(
+            fault.Since, fault.Step, fault.Line, fault.Text, fault.IsCause));
+        return new Why(names, [.. chain], [.. faults])
         {
             Messages = run.Recording is { } recording ? LastMessages.Before(scenario, recording, why.Event) : [],
         };

@@ -20,9 +20,10 @@ internal static class GenerateCommand
             var path = parsed.GetRequiredValue(file);
             if (ScenarioFiles.Load([path], terminal) is not [var scenario])
                 throw new CommandFailure(ExitCode.Usage, $"'{path}' holds several scenarios; name one file");
-            var text = ScenarioWriter.Generate(scenario, (parsed.GetValue(seed) ?? scenario.Seeds).All().First());
-            terminal.Output.Write(text ?? throw new CommandFailure(
-                ExitCode.Usage, $"'{path}' is the same for every seed; name a scenario whose cluster is 'drawn'"));
+            var seedValue = (parsed.GetValue(seed) ?? scenario.Seeds).All().First();
+            var text = ScenarioWriter.Generate(scenario, seedValue) ?? throw new CommandFailure(
+                ExitCode.Usage, $"'{path}' is the same for every seed; name a scenario whose cluster is 'drawn'");
+            terminal.Output.Write(text);
             return ExitCode.Success;
         });
         return command;

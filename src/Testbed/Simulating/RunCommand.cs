@@ -75,8 +75,12 @@ internal static class RunCommand
         var reports = new List<ScenarioReport>();
         using (var progress = new ProgressLine(terminal, total))
         {
-            foreach (var (scenario, name) in scenarios.Zip(ResultNames.Of(scenarios.Select(each => each.Name))))
-                reports.Add(how.Run(scenario, asked ?? scenario.Seeds, progress, stop) with { ResultName = name });
+            var resultNames = ResultNames.Of(scenarios.Select(each => each.Name));
+            foreach (var (scenario, name) in scenarios.Zip(resultNames))
+            {
+                var report = how.Run(scenario, asked ?? scenario.Seeds, progress, stop);
+                reports.Add(report with { ResultName = name });
+            }
         }
 
         return new RunReport(startedAt, clock.Elapsed, reports);

@@ -49,6 +49,7 @@ internal static class ShrinkCommand
         return command;
     }
 
+    /// <summary>Loads the run to shrink, either from a trace file or from a scenario file and a seed.</summary>
     private static FoundRun Find(string path, ulong? seed, SearchOptions search, Terminal terminal)
     {
         if (!TraceFiles.IsTrace(path))
@@ -59,7 +60,8 @@ internal static class ShrinkCommand
         try
         {
             var recorded = SearchOptions.Read(trace.Search);
-            return new FoundRun(new TraceReplay(path, trace, terminal).Check(out _), trace.Seed, recorded);
+            var scenario = new TraceReplay(path, trace, terminal).Check(out _);
+            return new FoundRun(scenario, trace.Seed, recorded);
         }
         catch (FormatException fault)
         {
@@ -84,6 +86,7 @@ internal static class ShrinkCommand
 
         if (target is null) terminal.Output.Write(result.Text);
         else Write(target, result.Text);
+        // If the scenario went to standard output, keep the summary out of it.
         var say = target is null ? terminal.Error : terminal.Output;
         say.WriteLine($"seed {seed} breaks {result.Failure.Id}: {result.Failure.Explanation}");
         say.WriteLine($"  before: {Size(result.Before)}");
@@ -116,6 +119,6 @@ internal static class ShrinkCommand
         $"{Words.Count(size.Faults, "fault")}, {Words.Count(size.Nodes, "node")}, "
         + $"{Words.Count(size.Resources, "resource")}, {size.VirtualTime.TotalSeconds:0.#} s of virtual time";
 
-    /// <summary>Which run is to be made smaller.</summary>
+    /// <summary>The run to shrink, with the search that found it.</summary>
     private sealed record FoundRun(Scenario Scenario, ulong Seed, SearchOptions Search);
 }

@@ -4,9 +4,10 @@ using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>Runs a scenario with many seeds and makes the report.</summary>
-/// <param name="Measures">The report is to have every measured value.</param>
-/// <param name="KeepsGoing">A broken claim does not end a run.</param>
+/// <summary>Runs a scenario in the simulator with many seeds, and builds its report.</summary>
+/// <param name="Jobs">The number of runs that execute in parallel.</param>
+/// <param name="Measures">Whether the report must include every measured value.</param>
+/// <param name="KeepsGoing">Whether a run continues after a claim has failed.</param>
 internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing = false)
 {
     private RunOptions Options => RunOptions.Default with { StopAtBrokenClaim = !KeepsGoing };
@@ -54,7 +55,10 @@ internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing =
         return FailureExplainer.Explain(scenario, report);
     }
 
-    /// <summary>Chooses the seed of the run that best shows what is wrong.</summary>
+    /// <summary>
+    /// Chooses the seed of the run that best shows what is wrong. Prefers a bug in Ocf, then a failed claim, then the
+    /// worst run of a failed limit, then any other run that did not hold, and finally the first run.
+    /// </summary>
     private static ulong Shown(SweepResult sweep, ulong? firstFailed) =>
         sweep.Bug?.Seed
         ?? firstFailed

@@ -24,13 +24,18 @@ internal static class ChangeColumns
 
         using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();
+        // For each change, "e" is the delta-encoded index of its event, and "l" is the index of its line in "texts".
         EventColumns.Column(json, "e", places.Select((place, i) => place - (i == 0 ? 0 : places[i - 1])));
         EventColumns.Column(json, "l", lines);
         texts.Write(json, "texts");
         json.WriteEndObject();
     }
 
-    private static string Line(StateChange change, bool isOwn) =>
-        $"{(isOwn ? "" : change.Node + " ")}{change.Section} {change.Name}: {change.Before ?? "(none)"} → "
-        + $"{change.After ?? "(none)"}";
+    /// <param name="isOwn">Whether the event belongs to a node. If not, the line names the node that changed.</param>
+    private static string Line(StateChange change, bool isOwn)
+    {
+        var nodePrefix = isOwn ? "" : change.Node + " ";
+        return $"{nodePrefix}{change.Section} {change.Name}: {change.Before ?? "(none)"} → "
+            + $"{change.After ?? "(none)"}";
+    }
 }

@@ -45,6 +45,8 @@ internal static class ClaimBands
     private static Band Undecided((long From, long Until) window, string text) =>
         new(window.From, window.Until, "claim-open", $"undecided: {text}");
 
+    /// <summary>Builds the bands of one window, which turn from held to broken if the claim broke within it.</summary>
+    /// <param name="broken">The time in ticks at which the claim broke, or -1 if it held.</param>
     private static IEnumerable<Band> Judged(
         (long From, long Until) window, string title, string text, long broken, TimelineRun run)
     {
@@ -77,6 +79,10 @@ internal static class ClaimBands
         return low;
     }
 
+    /// <summary>
+    /// Returns the periods, in ticks, in which a claim was checked. A negative step index means that the claim refers
+    /// to no step, and a negative end means that the step lasted until the end of the run.
+    /// </summary>
     private static IEnumerable<(long From, long Until)> Windows(Claim claim, TimelineRun run)
     {
         if (claim.Kind == ClaimKind.Eventually)
@@ -101,6 +107,7 @@ internal static class ClaimBands
         return from < until ? [(from, until)] : [];
     }
 
+    /// <summary>Returns the time of a window's start or end, which is either fixed or tied to a step.</summary>
     private static long Edge(WindowEdge? edge, long otherwise, TimelineRun run)
     {
         if (edge is null) return otherwise;

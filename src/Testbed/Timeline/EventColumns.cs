@@ -17,9 +17,18 @@ internal sealed class EventColumns
     private const int MaxEvents = 250_000;
 
     private readonly TimelineRun _run;
+
+    /// <summary>The recording indexes of the events on the page. An event's number is its index plus one.</summary>
     private readonly List<int> _kept = [];
+
+    /// <summary>
+    /// By event number, the one-based position on the page. An omitted event has the position of its cause, or 0.
+    /// </summary>
     private readonly int[] _place;
+
+    /// <summary>By event number, the one-based index of the first component step that handled it, or 0.</summary>
     private readonly int[] _firstStep;
+
     private readonly TextTable _types = new();
     private readonly TextTable _payloads = new();
     private readonly TextTable _actions = new();
@@ -34,6 +43,7 @@ internal sealed class EventColumns
         var beats = events.Count(one => IsBeat(one.Content));
         var others = events.Count - beats;
         var room = Math.Max(1, maxEvents - others);
+        // Round up, so that the remaining heartbeats fit.
         KeepEvery = events.Count <= maxEvents ? 1 : (beats + room - 1) / room;
         Choose(Math.Max(0, others - maxEvents));
     }
@@ -53,13 +63,18 @@ internal sealed class EventColumns
         return place > 0 && _kept[place - 1] == number - 1 ? place - 1 : null;
     }
 
+    /// <summary>
+    /// Writes the columns: <c>n</c> number, <c>t</c> time, <c>c</c> distance to the cause, <c>s</c> a message's time in
+    /// flight, <c>y</c> type, <c>a</c> node, <c>f</c> sender, <c>o</c> component, <c>p</c> payload, and <c>w</c>
+    /// handlers. The array <c>u</c> lists the positions of the messages that no component handled.
+    /// </summary>
     public void Write(Stream stream)
     {
         using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();
         Column(json, "n", Differences(one => one.Number));
         Column(json, "t", Differences(one => one.Time));
-        Column(json, "c", _kept.Select((at, index) => _place[Event(at).Cause] is > 0 and var by ? index + 1L - by : 0));
+        Column(json, "c", _kept.Select(DistanceToCause));
         Column(json, "s", _kept.Select(at => Flight(Event(at))));
         Column(json, "y", _kept.Select(at => (long)_types.Place(TypeOf(Event(at)))));
         Column(json, "a", _kept.Select(at => Index(Event(at).Node)));
@@ -85,7 +100,19 @@ internal sealed class EventColumns
         for (var at = 0; at < _run.Recording.Events.Count; at++)
         {
             var isBeat = KeepEvery > 1 && IsBeat(Event(at).Content);
-            if (isBeat ? beats++ % KeepEvery != 0 : skipped-- > 0)
+            bool isOmitted;
+            if (isBeat)
+            {
+                isOmitted = beats % KeepEvery != 0;
+                beats++;
+            }
+            else
+            {
+                isOmitted = skipped > 0;
+                skipped--;
+            }
+
+            if (isOmitted)
             {
                 // Attribute the effects of the omitted event to its cause.
                 _place[at + 1] = _place[Event(at).Cause];
@@ -98,6 +125,10 @@ internal sealed class EventColumns
         }
     }
 
+    /// <summary>
+    /// Writes the lost packets: <c>e</c> position of the event, <c>t</c> delta-encoded time, <c>f</c> sender, <c>a</c>
+    /// receiver, <c>y</c> type, <c>p</c> payload, and <c>cut</c> whether the link was cut.
+    /// </summary>
     private void WriteLost(Utf8JsonWriter json)
     {
         LostPacket[] lost =
@@ -115,8 +146,16 @@ internal sealed class EventColumns
 
     private RecordedEvent Event(int at) => _run.Recording.Events[at];
 
+    /// <summary>Returns how many positions before an event its cause is on the page, or 0 if it has none.</summary>
+    private long DistanceToCause(int at, int index)
+    {
+        var causePosition = _place[Event(at).Cause];
+        return causePosition > 0 ? index + 1L - causePosition : 0;
+    }
+
     private IEnumerable<long> Differences(Func<RecordedEvent, long> of) =>
-        _kept.Select((at, index) => of(Event(at)) - (index == 0 ? 0 : of(Event(_kept[index - 1]))));
+        _kept.Select((at, index) =>
+            of(Event(at)) - (index == 0 ? 0 : of(Event(_kept[index - 1]))));
 
     private long Flight(RecordedEvent recorded)
     {
@@ -148,12 +187,15 @@ internal sealed class EventColumns
     private static string TypeOf(RecordedKind kind, Event? content) =>
         $"{kind.ToString().ToLowerInvariant()} {PageWords.Class(content)} {PageWords.Name(kind, content)}";
 
-    // Omit the payload of a heartbeat timer. It holds only its own time, which is of no interest and differs every
-    // time.
+    /// <summary>
+    /// Returns the payload's index plus one, or 0 for none. The payload of a heartbeat timer is omitted, because it
+    /// holds only its own time, which is of no interest and would never repeat in the string table.
+    /// </summary>
     private int PayloadOf(Event? content) =>
         content is null or Nodes.BeatDue ? 0 : _payloads.Place(PageWords.Payload(content)) + 1;
 
-    private static long Index(NodeId? node) => node is { } one ? one.Index + 1L : 0;
+    /// <summary>Returns the node's index plus one, or 0 for none.</summary>
+    private static long Index(NodeId? node) => node is { } id ? id.Index + 1L : 0;
 
     public static void Column(Utf8JsonWriter json, string name, IEnumerable<long> values)
     {

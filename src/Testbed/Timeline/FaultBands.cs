@@ -23,7 +23,8 @@ internal static class FaultBands
     }
 
     /// <summary>
-    /// Packs the bands into as few rows as possible without overlaps. The label of a mark needs room too.
+    /// Packs the bands into as few rows as possible. Bands overlap only in the last row, once all rows are in use. Two
+    /// marks at the same moment get separate rows, because their labels need room.
     /// </summary>
     private static IReadOnlyList<BandRow> Packed(IReadOnlyList<Band> bands)
     {
@@ -32,14 +33,18 @@ internal static class FaultBands
         foreach (var band in bands)
         {
             var row = rows.Find(one => one[^1].Until <= band.From && one[^1].From < band.From);
-            if (row is null && rows.Count < maxRows) rows.Add([band]);
-            else (row ?? rows[^1]).Add(band);
+            if (row is not null) row.Add(band);
+            else if (rows.Count < maxRows) rows.Add([band]);
+            else rows[^1].Add(band);
         }
 
         return [.. rows.Select((row, index) => new BandRow("faults", "fault", index == 0 ? "steps" : "", row))];
     }
 
-    // Only the run's key events record the random choices of a step, such as which nodes or partitions.
+    /// <summary>
+    /// Returns the label of a step. It is built from the run's key events where possible, because only they record the
+    /// step's random choices, such as which nodes or partitions.
+    /// </summary>
     private static string Text(RecordedDeed action, TimelineRun run)
     {
         var name = Name(action.Verb);
@@ -51,11 +56,16 @@ internal static class FaultBands
         return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";
     }
 
+    /// <summary>Returns the verb's type name in kebab case.</summary>
     private static string Name(Verb verb)
     {
         var text = "";
         foreach (var letter in verb.GetType().Name)
-            text += (char.IsUpper(letter) && text != "" ? "-" : "") + char.ToLowerInvariant(letter);
+        {
+            if (char.IsUpper(letter) && text != "") text += "-";
+            text += char.ToLowerInvariant(letter);
+        }
+
         return text;
     }
 

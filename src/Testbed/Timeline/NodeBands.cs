@@ -15,6 +15,8 @@ internal sealed class NodeBands
     private readonly TimelineRun _run;
     private readonly NodeSituation[] _states;
     private readonly List<Band>[] _bands;
+
+    // The band that is still open for each node: its start time, the event that started it, and its appearance.
     private readonly long[] _since;
     private readonly long[] _number;
     private readonly (string Style, string Text)[] _shown;
@@ -48,9 +50,12 @@ internal sealed class NodeBands
             state.Quorate = decided.Quorate;
         }
         else Apply(state, change);
+
+        // Check all nodes, because one node's change can start or end a split brain for another.
         for (var i = 0; i < _states.Length; i++)
         {
-            var shown = _states[i].Describe(Array.Exists(_states, _states[i].Contradicts));
+            var isSplit = Array.Exists(_states, _states[i].Contradicts);
+            var shown = _states[i].Describe(isSplit);
             if (shown == _shown[i]) continue;
             Close(i, change.Time);
             _shown[i] = shown;
@@ -90,13 +95,15 @@ internal sealed class NodeBands
         _bands[node].Add(new Band(_since[node], now, _shown[node].Style, _shown[node].Text, _number[node]));
     }
 
+    /// <summary>Merges the nodes' key events and quorum decisions in the order in which they occurred.</summary>
     private static IEnumerable<Change> Changes(TimelineRun run)
     {
         var changes = new List<Change>();
         foreach (var keyEvent in run.Result.Story)
         {
             if (keyEvent.Node is not { } node) continue;
-            var rank = keyEvent.What is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false } ? 2 : 0;
+            var isStop = keyEvent.What is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false };
+            var rank = isStop ? 2 : 0;
             var isFenced = run.Result.Fencing.Any(entry => entry.Target == node && entry.Time == keyEvent.Time
                 && entry.Kind is FencingKind.Cut or FencingKind.CutInstead);
             changes.Add(new Change(keyEvent.Number, rank, keyEvent.Time, node, keyEvent.What, isFenced, Decided: null));
@@ -115,6 +122,7 @@ internal sealed class NodeBands
         return changes.OrderBy(change => change.Number).ThenBy(change => change.Rank);
     }
 
+    /// <summary>A key event (<paramref name="What"/>) or a quorum decision (<paramref name="Decided"/>).</summary>
     /// <param name="Rank">The order within one event: starts first, then quorum decisions, then stops.</param>
     private sealed record Change(
         long Number, int Rank, long Time, NodeId Node, Happening? What, bool IsFenced, QuorumDecided? Decided);

@@ -28,6 +28,7 @@ internal sealed class NodeSituation(NodeId self, int nodes)
         ThinksQuorate && other.ThinksQuorate
         && View is { } mine && other.View is { } its && !mine.Nodes.Overlaps(its.Nodes);
 
+    /// <summary>Returns the style and the label of the node's band.</summary>
     public (string Style, string Text) Describe(bool isSplit)
     {
         if (!HasPower) return WasFenced ? ("fenced", "off (fenced)") : ("off", "off");

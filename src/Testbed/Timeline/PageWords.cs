@@ -24,6 +24,7 @@ internal static partial class PageWords
 
     public static string Name(Event content) => EventWords.NameOf(content);
 
+    /// <summary>Returns the category of an event, such as heartbeat, membership, fence or resource.</summary>
     public static string Class(Event? content) => content is null ? "outside" : EventWords.Inner(content) switch
     {
         Nodes.Heartbeat or Acknowledge or BeatDue or SilenceDue or ResendDue or SizeProbe { IsRoutine: true }
@@ -40,22 +41,26 @@ internal static partial class PageWords
         },
     };
 
-    /// <summary>The parts of an event, as <c>Name = value</c>.</summary>
+    /// <summary>Formats the fields of an event as <c>Name = value</c>, by trimming the record's own text.</summary>
     public static string Payload(Event content)
     {
         var text = content.ToString();
         // A record prints a list as its type name, which is useless, so replace that with an ellipsis.
-        for (var at = text.IndexOf("System.", StringComparison.Ordinal); at >= 0;
-             at = text.IndexOf("System.", StringComparison.Ordinal))
+        var at = text.IndexOf("System.", StringComparison.Ordinal);
+        while (at >= 0)
         {
             var end = text.IndexOfAny([',', '}'], at);
-            text = text[..at] + "…" + (end < 0 ? "" : text[end..].Insert(0, text[end] == '}' ? " " : ""));
+            var rest = end < 0 ? "" : text[end..];
+            if (rest.StartsWith('}')) rest = " " + rest;
+            text = text[..at] + "…" + rest;
+            at = text.IndexOf("System.", StringComparison.Ordinal);
         }
 
         var open = text.IndexOf('{');
         var close = text.LastIndexOf('}');
         if (open < 0 || close <= open) return "";
         var parts = OnTheWire().Replace(text[(open + 1)..close], "").Split(", ");
+        // Drop the fields without a value.
         return string.Join(", ", parts.Where(part => !part.TrimEnd().EndsWith('='))).Trim();
     }
 

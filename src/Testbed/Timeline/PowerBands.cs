@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// Builds a timeline band for each command to a power switch, from the request to its answer. The band shows whether
-/// the answer was true.
+/// the answer was truthful.
 /// </summary>
 internal static class PowerBands
 {
@@ -36,9 +36,9 @@ internal static class PowerBands
                 later => later.Kind == FencingKind.Answered && later.By == asked.By && later.Target == asked.Target);
             var by = run.Scenario.Cluster.NameOf(asked.By);
             var target = run.Scenario.Cluster.NameOf(asked.Target);
-            var number = run.Result.Story.FirstOrDefault(
-                change => change.Time == asked.Time && change.Node == asked.By && change.What is FenceAsked)?.Number
-                ?? 0;
+            var keyEvent = run.Result.Story.FirstOrDefault(
+                change => change.Time == asked.Time && change.Node == asked.By && change.What is FenceAsked);
+            var number = keyEvent?.Number ?? 0;
             var died = run.Result.Story.FirstOrDefault(
                 change => change.Node == asked.By && change.Time >= asked.Time
                     && change.What is PowerChanged { IsOn: false });

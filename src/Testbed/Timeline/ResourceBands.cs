@@ -17,13 +17,15 @@ internal static class ResourceBands
         var bands = new List<Band>();
         foreach (var mine in intervals.Where(one => one.Node == node))
         {
+            // Split the interval wherever the resource starts or stops on another node.
             var at = mine.From;
             var until = End(mine, run);
             var edges = Edges(intervals, node, run).Where(edge => edge > mine.From && edge < until).Append(until);
             foreach (var edge in edges)
             {
                 var others = intervals.Count(other => other.Node != node && Covers(other, at, run));
-                Add(bands, at, edge, others >= run.Scenario.Cluster.Resources[resource].MaxActive, run);
+                var isOverLimit = others >= run.Scenario.Cluster.Resources[resource].MaxActive;
+                Add(bands, at, edge, isOverLimit, run);
                 at = edge;
             }
         }

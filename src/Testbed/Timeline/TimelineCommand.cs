@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf sim timeline</c>: one run as a page for the browser.</summary>
+/// <summary><c>ocf sim timeline</c>: writes an HTML page that shows one run, event by event.</summary>
 internal static class TimelineCommand
 {
     public static Command Create(Terminal terminal)

@@ -32,6 +32,7 @@ internal static class TimelineFrame
         json.WriteStartArray("rows");
         foreach (var row in Rows(run)) WriteRow(json, row);
         json.WriteEndArray();
+        // Each key event is the array [time, event number, kind, node index plus one or 0, text].
         json.WriteStartArray("story");
         foreach (var change in run.Result.Story)
         {

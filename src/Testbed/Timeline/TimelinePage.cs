@@ -26,9 +26,12 @@ internal static class TimelinePage
         var script = string.Concat(Scripts.Select(name => Part(name)));
         var columns = new EventColumns(run);
         var html = Part("timeline.html");
+        // Copy the template, and replace each {{placeholder}}.
         var at = 0;
-        while (html.IndexOf("{{", at, StringComparison.Ordinal) is >= 0 and var open)
+        while (true)
         {
+            var open = html.IndexOf("{{", at, StringComparison.Ordinal);
+            if (open < 0) break;
             var close = html.IndexOf("}}", open, StringComparison.Ordinal);
             page.Write(html.AsSpan(at, open - at));
             page.Write(html[(open + 2)..close] switch
@@ -54,7 +57,7 @@ internal static class TimelinePage
     private static string Frame(TimelineRun run, EventColumns columns)
     {
         using var bytes = new MemoryStream();
-        // The default encoder leaves no '<' that could end the element.
+        // The default encoder escapes '<', so the JSON cannot end the HTML element that contains it.
         using (var json = new Utf8JsonWriter(bytes)) TimelineFrame.Write(json, run, columns);
         return Encoding.UTF8.GetString(bytes.ToArray());
     }
@@ -66,6 +69,7 @@ internal static class TimelinePage
         return Convert.ToBase64String(bytes.GetBuffer(), 0, (int)bytes.Length);
     }
 
+    /// <summary>Returns the hash by which the content security policy allows an inline script or style.</summary>
     private static string Hash(string text) =>
         $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
 

@@ -3,18 +3,19 @@ using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>The run that a page shows, and the first thing that went wrong in it.</summary>
+/// <summary>The recorded run that a timeline page shows, and its first failure.</summary>
 internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recording Recording)
 {
     /// <summary>How long the run continues after a failure. Its consequences show in the first few seconds.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(5);
 
+    /// <summary>The virtual time at which the run ended, in ticks.</summary>
     public long End => Result.VirtualTime.Ticks;
 
     /// <summary>The first claim or invariant that was broken; null if none was.</summary>
     public BrokenClaim? Broken { get; } = FirstBroken(Result);
 
-    /// <summary>The command that makes the run again.</summary>
+    /// <summary>The command that repeats the run.</summary>
     public string Repeat { get; init; } = new CommandText("sim run", Scenario.FileName).RepeatSeed(Result.Seed);
 
     /// <summary>Repeats the run with recording on.</summary>
@@ -46,7 +47,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
                 broken.Add(new BrokenClaim(invariant.Promise.Id, violation.Kind, violation.At, violation.Explanation));
         if (run.Bug != "")
             broken.Add(new BrokenClaim("a bug of Ocf itself", Kind: null, run.VirtualTime, run.Bug.Split('\n')[0]));
-        // The scenario's own words come before the standard invariant that was broken in the same moment.
+        // The sort is stable, so a scenario's claim precedes a standard invariant that broke at the same moment.
         return broken.OrderBy(one => one.At).FirstOrDefault();
     }
 }

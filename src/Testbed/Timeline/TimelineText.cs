@@ -16,6 +16,7 @@ internal static class TimelineText
     /// </summary>
     private const int MaxRows = 2000;
 
+    /// <summary>Returns the HTML for the template placeholder with the given name.</summary>
     public static string Part(string name, TimelineRun run, EventColumns columns) => name switch
     {
         "name" => Text(run.Scenario.Name),
@@ -23,7 +24,7 @@ internal static class TimelineText
         "seed" => run.Result.Seed.ToString(),
         "repeat" => Text(run.Repeat),
         "verdict" => Text(Verdict(run)),
-        "verdict-class" => run.Broken is not null ? "failed" : IsHeld(run) ? "held" : "open",
+        "verdict-class" => GetVerdictClass(run),
         "facts" => Facts(run, columns),
         "explanation" => Reasons(run),
         "table" => Table(run),
@@ -38,6 +39,12 @@ internal static class TimelineText
         return run.Scenario.Expect.Limits.Count == 0
             ? "every claim held"
             : "every claim held; only 'sim run' and 'sim explore' judge the limits";
+    }
+
+    private static string GetVerdictClass(TimelineRun run)
+    {
+        if (run.Broken is not null) return "failed";
+        return IsHeld(run) ? "held" : "open";
     }
 
     private static bool IsHeld(TimelineRun run) => run.Result.Verdict == Scenarios.Verdict.Held;
@@ -73,7 +80,7 @@ internal static class TimelineText
     {
         var story = run.Result.Story;
         var rows = new StringBuilder();
-        var first = story.Count <= MaxRows ? 0 : Math.Max(0, story.Count - MaxRows);
+        var first = Math.Max(0, story.Count - MaxRows);
         if (first > 0)
             rows.Append($"<tr><td colspan=\"4\">{Words.Count(first, "earlier event")} not shown</td></tr>\n");
         foreach (var change in story.Skip(first))

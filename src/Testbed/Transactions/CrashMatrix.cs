@@ -10,9 +10,10 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWriter output)
 {
-    /// <summary>The hidden option by which this program becomes the victim.</summary>
+    /// <summary>The hidden option that starts this program as the client process that is to be killed.</summary>
     public const string VictimOption = "--victim";
 
+    /// <summary>The victim's name when the client itself is killed.</summary>
     private const string OwnProgram = "program";
 
     /// <summary>The exit code of a process that SIGKILL has ended.</summary>
@@ -56,22 +57,36 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     {
         var crashes = 0;
         foreach (var (first, victim) in Victims.Index())
-            for (var moment = first % every; moment < program.Moments.Count; moment += every, crashes++)
-                for (var attempt = 1; !await TryAsync(victim, moment, stop); attempt++)
-                    if (attempt == Attempts)
-                        throw new CommandFailure(
-                            ExitCode.Undecided, $"no transaction gets to the moment {program.Moments[moment]}");
+        {
+            for (var moment = first % every; moment < program.Moments.Count; moment += every)
+            {
+                await CrashWithRetriesAsync(victim, moment, stop);
+                crashes++;
+            }
+        }
+
         output.WriteLine(
             $"{crashes} crashes: {_committed} committed in all stores, {crashes - _committed} in none; "
             + $"in doubt for {Words.Span(_longest)} at most; nothing is left prepared");
     }
 
+    private async Task CrashWithRetriesAsync(string victim, int moment, CancellationToken stop)
+    {
+        for (var attempt = 1; attempt <= Attempts; attempt++)
+            if (await TryAsync(victim, moment, stop))
+                return;
+        throw new CommandFailure(ExitCode.Undecided, $"no transaction gets to the moment {program.Moments[moment]}");
+    }
+
+    /// <summary>Runs one transaction, kills the victim at the crash point, recovers, and checks the outcome.</summary>
     /// <returns>False if the transaction ended before the crash point. Its outcome is checked either way.</returns>
     private async Task<bool> TryAsync(string victim, int moment, CancellationToken stop)
     {
         await site.StartNodesAsync(stop);
-        var number = (++_last).ToString(CultureInfo.InvariantCulture);
-        var point = $"{(victim.Length == 1 ? "node " : "")}{victim} is killed {program.Moments[moment]}";
+        _last++;
+        var number = _last.ToString(CultureInfo.InvariantCulture);
+        var isNode = victim.Length == 1; // Only the nodes have one-letter names.
+        var point = $"{(isNode ? "node " : "")}{victim} is killed {program.Moments[moment]}";
         var (isKilled, reported) = await WriteAsync(number, victim, moment, stop);
         // Once a store was asked to commit, the transaction must commit, even if the client died without learning the
         // outcome.
@@ -93,6 +108,9 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         return true;
     }
 
+    /// <returns>
+    /// Whether the victim was killed, and whether the client saw a commit. The latter is null if it is unknown.
+    /// </returns>
     private async Task<(bool IsKilled, bool? Told)> WriteAsync(
         string number, string victim, int moment, CancellationToken stop)
     {
@@ -105,9 +123,9 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
                     $"{moment}",
                 ]);
             var code = await process.RunAsync(stop);
-            return code is Killed or ExitCode.Success
-                ? (code == Killed, null)
-                : throw new CommandFailure(ExitCode.Undecided, $"the program has failed: {process.LogTail}");
+            if (code is not (Killed or ExitCode.Success))
+                throw new CommandFailure(ExitCode.Undecided, $"the program has failed: {process.LogTail}");
+            return (code == Killed, null);
         }
 
         var isKilled = false;
@@ -129,9 +147,12 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         var left = $"node {node} does not answer";
         try
         {
-            while ((left = await program.RecoverAsync(node, bound.Token)) is not null)
+            while (true)
+            {
+                left = await program.RecoverAsync(node, bound.Token);
+                if (left is null) return clock.Elapsed;
                 await Task.Delay(Pause, bound.Token);
-            return clock.Elapsed;
+            }
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {

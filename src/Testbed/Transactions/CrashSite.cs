@@ -4,7 +4,10 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>Three real nodes, a PostgreSQL and a MariaDB in a new folder. Each can be killed and started.</summary>
+/// <summary>
+/// The test environment of <see cref="CrashMatrix"/>: three real nodes, a PostgreSQL server and a MariaDB server in a
+/// temporary folder. Each can be killed and restarted.
+/// </summary>
 internal sealed class CrashSite : IDisposable
 {
     public const string PostgreSql = "postgresql";
@@ -13,10 +16,10 @@ internal sealed class CrashSite : IDisposable
     /// <summary>The node that the client uses, whose transaction monitor coordinates the transactions.</summary>
     public const string Coordinator = "a";
 
-    /// <summary>The node whose own store takes part.</summary>
+    /// <summary>The node whose own store takes part in the transactions.</summary>
     public const string Participant = "b";
 
-    /// <summary>The node that only keeps decisions.</summary>
+    /// <summary>The node that only stores the commit decisions.</summary>
     public const string Member = "c";
 
     private static readonly string[] Names = [Coordinator, Participant, Member];
@@ -39,7 +42,7 @@ internal sealed class CrashSite : IDisposable
         _databases[PostgreSql] = DatabaseServer.PostgreSql($"{Folder}/{PostgreSql}");
         _databases[MariaDb] = DatabaseServer.MariaDb($"{Folder}/{MariaDb}");
         await Task.WhenAll(_databases.Values.Select(database => database.CreateAsync(stop)));
-        // Addresses of the loopback that no other run binds.
+        // Derive the loopback addresses from the process id, so that concurrent runs do not collide.
         var id = Environment.ProcessId;
         var nodes = Names.Select((name, i) => $"  {name}: {{address: 127.{90 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
         await File.WriteAllTextAsync(
