@@ -20,8 +20,11 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private readonly ArchiveOwnership _ownership = new(paths, server);
     private ServerState _last;
     private DiskRoom _lastRoom;
+
+    /// <summary>The digest of the primary's settings as of the last round, to compare this copy's with.</summary>
     private string _compared = "";
 
+    /// <summary>The warnings and errors of the last run; empty if there are none.</summary>
     public string Fault { get; private set; } = "";
 
     /// <summary>The facts about the server; null until a session has read them.</summary>
@@ -32,17 +35,17 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// <inheritdoc cref="CopyDetails.OwnsArchive"/>
     public bool OwnsArchive => _ownership.IsOwnershipProven;
 
-    /// <summary>Set when the parameters have changed.</summary>
+    /// <summary>Set by the keeper when the parameters have changed, to run the maintenance at once.</summary>
     public bool IsDue { get; set; }
 
     /// <summary>
     /// Runs the maintenance if it is due. It is due immediately when the server starts, because a full disk may end it
-    /// within seconds, and when it opens, because the other copies need their slots.
+    /// within seconds, and when it begins to accept sessions, because the other copies need their slots.
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var isNew = IsDue || _ownership.HasPendingResult || _compared != cluster.Settings
-            || (_last < ServerState.Standby && local.Server > _last);
+        var hasStartedOrOpened = _last < ServerState.Standby && local.Server > _last;
+        var isNew = IsDue || _ownership.HasPendingResult || _compared != cluster.Settings || hasStartedOrOpened;
         // Drop the differences that this copy found as a standby against the primary that it now replaces.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
             Facts = Facts with { Differing = [] };
@@ -69,8 +72,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     }
 
     /// <summary>
-    /// Creates the slots and the role that a new primary needs before standbys can follow it. It may have admitted no
-    /// session until now.
+    /// Creates the slots and the role that a new primary needs before standbys can follow it. The periodic maintenance
+    /// may not have done so, because the server may have admitted no session until now.
     /// </summary>
     public void AdmitStandbys(CopyContext context, ReplicationLogin? login) => Try(() =>
     {
@@ -78,7 +81,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         login?.KeepRole(server.Query);
     });
 
-    /// <summary>Ends the archiving.</summary>
+    /// <summary>Cancels the background work on the archive. A later run starts it again.</summary>
     public void Dispose()
     {
         _archive.Dispose();
@@ -92,7 +95,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private void MeasureRoom(bool isPrimary)
     {
         var (room, warning) = Disks.MeasureRoom(paths);
-        Room = isPrimary && room == DiskRoom.Full && _lastRoom != DiskRoom.Full ? DiskRoom.Low : room;
+        var isFirstTimeFull = room == DiskRoom.Full && _lastRoom != DiskRoom.Full;
+        Room = isPrimary && isFirstTimeFull ? DiskRoom.Low : room;
         _lastRoom = room;
         Fault = ServerWarnings.Join(warning, Fault);
     }
@@ -109,6 +113,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         }
     }
 
+    /// <summary>Runs the maintenance that needs SQL, and returns its warnings; empty if there are none.</summary>
     private string RunInSession(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
         var isPrimary = local.Server == ServerState.Primary;
@@ -122,19 +127,24 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         access.KeepLostAndFound(isPrimary);
         var archiveFault = AdvanceArchive(query, local, context);
         if (isPrimary)
-            cluster.KeepFrom(slots.AdvanceOnPrimary(server.HoldsArchiving ? ulong.MaxValue : _archive.KeptFrom));
+        {
+            var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _archive.KeptFrom;
+            cluster.KeepFrom(slots.AdvanceOnPrimary(neededByArchive));
+        }
+
         ServerLimits.NoteForBackups(paths, query);
         server.OwnSettings.Refresh(query);
         var settings = new SettingsSurvey(query, paths, server.OwnSettings.CommonFile);
         Facts = ReadFacts(query, local, settings);
-        return ServerWarnings.Join(
-            archiveFault, new ServerWarnings(query, context, isPrimary).Find(),
-            settings.Overridden is { } name
-                ? $"ALTER SYSTEM overrides {name} of the cluster file: run ALTER SYSTEM RESET {name} on this copy"
-                : null);
+        var serverWarnings = new ServerWarnings(query, context, isPrimary).Find();
+        var overrideWarning = settings.Overridden is { } name
+            ? $"ALTER SYSTEM overrides {name} of the cluster file: run ALTER SYSTEM RESET {name} on this copy"
+            : null;
+        return ServerWarnings.Join(archiveFault, serverWarnings, overrideWarning);
     }
 
-    /// <returns>What is wrong with the archive; null if nothing is.</returns>
+    /// <summary>Does one round of archiving, or of checking who owns the archive while archiving is held.</summary>
+    /// <returns>A warning about the archive; null if there is none.</returns>
     private string? AdvanceArchive(Func<string, List<string[]>> query, LocalCopy local, CopyContext context)
     {
         var isPrimary = local.Server == ServerState.Primary;

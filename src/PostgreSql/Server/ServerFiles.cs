@@ -23,7 +23,8 @@ internal static class ServerFiles
     }
 
     /// <summary>
-    /// Returns the text of the file; empty if it is missing or this user cannot read it. An unreadable file must not fail a stop, because a failed stop gets the node fenced.
+    /// Returns the text of the file; empty if it is missing or this user cannot read it. An unreadable file must not
+    /// fail a stop, because a failed stop gets the node fenced.
     /// </summary>
     public static string Peek(string path)
     {
@@ -43,16 +44,22 @@ internal static class ServerFiles
     {
         var exists = File.Exists(path);
         if (exists && Read(path, encoding) == text) return false;
+        // If the path is a symbolic link, keep the link and replace the file that it points to.
         var target = exists ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName : null;
         DurableFile.Replace(target ?? path, (encoding ?? Encoding.UTF8).GetBytes(text));
         return true;
     }
 
-    /// <summary>Changes an operator's file. Its other bytes stay, whatever their encoding.</summary>
+    /// <summary>
+    /// Applies a change to the text of an operator's file. Latin-1 maps each byte to one character, so the bytes that
+    /// are not changed survive whatever the file's real encoding is.
+    /// </summary>
+    /// <returns>Whether the file was changed.</returns>
     public static bool Edit(string path, Func<string, string> change) =>
         WriteIfChanged(path, change(Read(path, Encoding.Latin1)), Encoding.Latin1);
 
-    /// <summary>Makes the data directory and the agent's folder.</summary>
+    /// <summary>Creates the data directory, the agent's folder, and any further folders.</summary>
+    /// <param name="user">The system user of the server, for the advice in the error message.</param>
     public static void CreateFolders(ServerPaths paths, string user, params string[] more)
     {
         foreach (var folder in (string[])[paths.Data, paths.Home, .. more])

@@ -6,6 +6,10 @@ namespace Ocf.PostgreSql;
 /// Handles the limits, such as <c>max_connections</c>, that must be at least as high on a server in recovery as on the
 /// server that wrote its WAL.
 /// </summary>
+/// <remarks>
+/// The "note" is a set of lines that the agent appends to <c>postgresql.auto.conf</c> to record the limits that it has
+/// chosen; see <see cref="NoteForBackups"/>.
+/// </remarks>
 internal static partial class ServerLimits
 {
     /// <summary>The names of the limits, with their labels in <c>pg_controldata</c>.</summary>
@@ -18,21 +22,29 @@ internal static partial class ServerLimits
 
     private static string Names => string.Join(", ", Limits.Select(each => $"'{each.Name}'"));
 
-    /// <summary>Returns the server arguments that raise each limit to the value in the control file. Without them, this standby refuses to replay its WAL.</summary>
+    /// <summary>
+    /// Returns the server arguments that raise each limit to the value in the control file. Without them, this standby
+    /// refuses to replay its WAL.
+    /// </summary>
     public static string[] Raised(ServerPaths paths)
     {
         var programs = new ServerPrograms(paths);
         var control = ControlFile.Read(paths);
-        return
-        [
-            .. from limit in Limits
-               let needed = (int)control.NumberOf($"{limit.Label} setting")
-               where needed > ServerOptions.NumberOf(programs.ReadSetting(limit.Name, ServerSettings.FileOf(paths)))
-               select $"--{limit.Name}={needed}",
-        ];
+        var arguments = new List<string>();
+        foreach (var limit in Limits)
+        {
+            var needed = (int)control.NumberOf($"{limit.Label} setting");
+            var configured = ServerOptions.NumberOf(programs.ReadSetting(limit.Name, ServerSettings.FileOf(paths)));
+            if (needed > configured) arguments.Add($"--{limit.Name}={needed}");
+        }
+
+        return [.. arguments];
     }
 
-    /// <summary>Returns the server argument that lets a recovery hold that many prepared transactions; none if the configured limit suffices.</summary>
+    /// <summary>
+    /// Returns the server argument that lets a recovery hold that many prepared transactions; none if the configured
+    /// limit suffices.
+    /// </summary>
     public static string[] RaisedFor(int preparedTransactions, ServerPaths paths)
     {
         const string name = "max_prepared_transactions";
@@ -54,8 +66,9 @@ internal static partial class ServerLimits
             .FindAll(row => row[2] == "command line" || Path.GetDirectoryName(row[3]) == paths.Home)
             .ConvertAll(row => row[..2]);
         if (chosen is []) return;
-        ServerFiles.Edit(paths.AutoConfig, text => text.TrimEnd('\n') + '\n' + string.Concat(chosen.Select(LineOf))
-            + $"ocf.limits = '{string.Join(' ', chosen.Select(row => string.Join('=', row)))}'\n");
+        var settingLines = string.Concat(chosen.Select(LineOf));
+        var markerLine = $"ocf.limits = '{string.Join(' ', chosen.Select(row => string.Join('=', row)))}'\n";
+        ServerFiles.Edit(paths.AutoConfig, text => text.TrimEnd('\n') + '\n' + settingLines + markerLine);
     }
 
     /// <summary>
@@ -67,10 +80,11 @@ internal static partial class ServerLimits
         Func<string, List<string[]>> query, List<string[]> lines) =>
         from row in query($"select name, setting, boot_val from pg_settings where name in ({Names})")
         let running = ServerOptions.NumberOf(row[1]) ?? 0
+        // The last line that sets the limit wins. Without one, the built-in default (boot_val) applies.
         let configured = lines.FindLast(line => line[0] == row[0])?[1] ?? row[2]
         select (row[0], running, ServerOptions.NumberOf(configured) ?? running);
 
-    /// <summary>The limits of the note, as <c>name=value</c>.</summary>
+    /// <summary>Returns the limits that the note records, each as <c>name=value</c>.</summary>
     public static string[] Noted(ServerPaths paths) =>
         [.. Note().Match(ServerFiles.Read(paths.AutoConfig)).Groups["limit"].Captures.Select(each => each.Value)];
 
@@ -92,6 +106,7 @@ internal static partial class ServerLimits
 
     private static string LineOf(string[] setting) => $"{setting[0]} = '{setting[1]}'\n";
 
+    /// <summary>Matches the note's last line, such as <c>ocf.limits = 'max_connections=200'</c>.</summary>
     [GeneratedRegex(@"^ocf\.limits = '((?<limit>\w+=\d+) ?)*'\n", RegexOptions.Multiline)]
     private static partial Regex Note();
 }

@@ -5,7 +5,9 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Writes the keeper's messages into the server's log.</summary>
+/// <summary>
+/// Writes the messages of the <see cref="Keeper"/> process to standard error, which is the server's log.
+/// </summary>
 internal static class ServerLog
 {
     public static void Write(string line)
@@ -15,7 +17,7 @@ internal static class ServerLog
         _ = Libc.Write(descriptor: 2, bytes, (nuint)bytes.Length);
     }
 
-    /// <summary>Logs the step that the copy is about to take.</summary>
+    /// <summary>Logs the step that this node's copy of the database is about to perform.</summary>
     public static void Write(CopyStep step, CopyContext context)
     {
         Write(step switch
@@ -41,8 +43,11 @@ internal static class ServerLog
 
         string NameOf(NodeId node) => Array.Find(context.Nodes, each => each.Id == node)?.Name ?? "a removed node";
 
-        string Describe(SyncRule rule) => rule.IsAlone ? "commit alone"
-            : rule.Awaited.Count == 0 ? "hold commits"
-            : $"commit with {string.Join(" or ", rule.Awaited.Select(each => NameOf(each.Node)))}";
+        string Describe(SyncRule rule)
+        {
+            if (rule.IsAlone) return "commit alone";
+            if (rule.Awaited.Count == 0) return "hold commits";
+            return $"commit with {string.Join(" or ", rule.Awaited.Select(each => NameOf(each.Node)))}";
+        }
     }
 }

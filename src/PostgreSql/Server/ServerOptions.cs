@@ -10,6 +10,7 @@ namespace Ocf.PostgreSql;
 /// The agent's parameters that concern the server. Each is validated only when it is read, so an invalid one does not
 /// fail a stop that does not need it.
 /// </summary>
+/// <param name="valueOf">Returns the configured text of a parameter, or its default.</param>
 internal sealed partial class ServerOptions(Func<ResourceParameter, string> valueOf)
 {
     private static readonly ResourceParameter
@@ -45,10 +46,13 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         VersionParameter, text => text == "" || NumberOf(text) >= ServerPaths.OldestVersion,
         $"a major version from {ServerPaths.OldestVersion} on"));
 
+    /// <summary>The folder of PostgreSQL's executables; null if it is to be detected.</summary>
     public string? Programs => PathOf(ProgramsParameter);
 
+    /// <summary>The data directory; null if it is to be detected.</summary>
     public string? Data => PathOf(DataParameter);
 
+    /// <summary>The path of <c>postgresql.conf</c>; null if it is to be detected.</summary>
     public string? Config => PathOf(ConfigParameter);
 
     public string Port => Read(PortParameter, text => NumberOf(text) is >= 1 and <= 65535, "a number from 1 to 65535");
@@ -61,13 +65,14 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         ClientsParameter, text => Split(text).All(each => IPNetwork.TryParse(each, out _)),
         "networks with their prefix lengths, such as '10.0.0.0/24 fd00::/64'"));
 
+    /// <summary>The folder for the WAL; null if the WAL is in the data directory.</summary>
     public string? Wal => PathOf(WalParameter);
 
     public string Settings => valueOf(SettingsParameter);
 
     /// <summary>
-    /// The lines for <c>pg_hba.conf</c>. Continued lines are joined, because they could not carry the agent's trailing
-    /// marker.
+    /// The lines for <c>pg_hba.conf</c>. Lines that are continued with a backslash are joined, because the agent
+    /// appends a marker comment to each line, and a continued line cannot have one.
     /// </summary>
     public string[] Rules
     {
@@ -92,6 +97,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         SslParameter, text => Authority is null ? text is "" or "require" : text is "verify-ca" or "verify-full",
         "require, or together with 'sslrootcert' verify-ca or verify-full");
 
+    /// <summary>The path of the certificate authority's certificate; null if there is none.</summary>
     public string? Authority => PathOf(AuthorityParameter);
 
     public bool AreValid
@@ -139,6 +145,8 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         return path == "" ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
     }
 
+    /// <summary>Returns the text of a parameter, or throws if it is invalid.</summary>
+    /// <param name="right">Describes the valid values, for the error message.</param>
     private string Read(ResourceParameter parameter, Func<string, bool> isRight, string right)
     {
         var text = valueOf(parameter);
@@ -149,6 +157,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     [GeneratedRegex(@"^[\w.-]{1,63}\z")]
     private static partial Regex Name();
 
+    /// <summary>Matches a positive size of up to six digits in MB or GB, or up to three in TB.</summary>
     [GeneratedRegex(@"^[1-9]([0-9]{0,5}[MG]|[0-9]{0,2}T)B\z")]
     private static partial Regex Size();
 }

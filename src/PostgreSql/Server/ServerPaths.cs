@@ -3,7 +3,12 @@ using Ocf.Client;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Where a server's programs and files are, by the parameters and the layouts of Debian and Red Hat.</summary>
+/// <summary>
+/// The locations of a PostgreSQL server's programs and files. They come from the resource's parameters, or else from
+/// the standard installation layouts of Debian and Red Hat.
+/// </summary>
+/// <param name="Programs">The folder of the executables.</param>
+/// <param name="Data">The data directory.</param>
 /// <param name="Config">The operator's <c>postgresql.conf</c>.</param>
 internal sealed partial record ServerPaths(string Programs, string Data, string Config)
 {
@@ -29,7 +34,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string OwnerFile => InHome("resource");
 
-    /// <summary>The file that holds the major version to which a procedure allows the parameters to change.</summary>
+    /// <summary>
+    /// The file in which a procedure, such as an upgrade, stores the major version that the resource's parameters may
+    /// change to.
+    /// </summary>
     public string PermitFile => InHome("next-version");
 
     /// <summary>The resource that has started this copy last; empty if none has.</summary>
@@ -41,7 +49,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string InHome(string name) => Path.Combine(Home, name);
 
-    /// <summary>Resolves the paths. A parameter wins; what it leaves open is derived from the installed layouts, newest version first.</summary>
+    /// <summary>
+    /// Resolves the paths. Explicit parameters have priority. The remaining paths are derived from the installed
+    /// layouts, newest version first.
+    /// </summary>
     /// <param name="root">A prefix for the system's folders.</param>
     public static ServerPaths Find(CopyContext context, string root = "")
     {
@@ -51,6 +62,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         if (options.Programs is { } programs) known.RemoveAll(each => each.Paths.Programs != programs);
         var data = options.Data ?? DataNamedIn(options.Config)
             ?? DefaultData(known.ConvertAll(each => each.Paths), context.Resource);
+        // If the data directory has no version file, look for one in the agent's folder.
         var version = VersionIn(data) ?? VersionIn(data + ".ocf");
         var defaultValue = known.Find(each => each.Paths.Data == data).Paths;
         // Prefer the layout that owns the data directory, then one of the data's version, then the newest.
@@ -74,6 +86,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             ServerFiles.WriteIfChanged(InHome("config"), Config);
     }
 
+    /// <summary>Returns the major version that <c>postgres --version</c> prints; null if it prints none.</summary>
     public static int? VersionOf(ServerPrograms programs) =>
         ServerOptions.NumberOf(MajorVersion().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
 
@@ -86,14 +99,14 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             throw new AgentException(
                 AgentError.NotInstalled, $"{Programs} lacks {lacking}: install it, or correct 'bindir'");
         var found = VersionOf(new ServerPrograms(this));
-        return found is >= OldestVersion and { } version && (wanted ?? version) == version
-            ? version
-            : throw new AgentException(
-                AgentError.InvalidHere,
-                $"{Programs} has PostgreSQL {found}: install version "
-                + (wanted is null ? $"{OldestVersion} or later" : $"{wanted}"));
+        if (found is >= OldestVersion and { } version && (wanted is null || wanted == version)) return version;
+        throw new AgentException(
+            AgentError.InvalidHere,
+            $"{Programs} has PostgreSQL {found}: install version "
+            + (wanted is null ? $"{OldestVersion} or later" : $"{wanted}"));
     }
 
+    /// <summary>Returns the major version in the folder's <c>PG_VERSION</c> file; null if there is none.</summary>
     public static int? VersionIn(string folder) =>
         ServerOptions.NumberOf(ServerFiles.Peek($"{folder}/PG_VERSION").Trim());
 
@@ -106,9 +119,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         if (known.Count == 0)
             throw new AgentException(
                 AgentError.NotInstalled, "PostgreSQL is in no usual place: install it, or set 'bindir' and 'pgdata'");
-        if (known.Where(each => each.Owner != "" && each.Owner == resource)
-            .MaxBy(each => File.GetLastWriteTimeUtc(each.OwnerFile)) is { } own)
-            return own.Data;
+        var lastStarted = known.Where(each => each.Owner != "" && each.Owner == resource)
+            .MaxBy(each => File.GetLastWriteTimeUtc(each.OwnerFile));
+        if (lastStarted is not null) return lastStarted.Data;
         var used = known.FindAll(each => each.HasData);
         if (used is [var one, var other, ..])
             throw new AgentException(
@@ -118,14 +131,17 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     /// <summary>
     /// Lists the known installation layouts on this machine. Red Hat's own package has no version in its paths, and is
-    /// listed with <c>AnyVersion</c>. A layout whose package was removed still counts if the agent has run it, because a stop
-    /// must find its server.
+    /// listed with <c>AnyVersion</c>. A layout whose package was removed still counts if the agent has run it, because
+    /// a stop must find its server.
     /// </summary>
     private static IEnumerable<(int Version, ServerPaths Paths)> Layouts(string root)
     {
         string[] parents = ["/usr/lib/postgresql", "/var/lib/postgresql", "/var/lib/pgsql"];
-        var versions = parents.SelectMany(each => Folders(root + each, "*")).Concat(Folders($"{root}/usr", "pgsql-*"))
-            .Select(each => ServerOptions.NumberOf(each.Split('/', '-')[^1])).OfType<int>().Distinct();
+        var versionFolders = parents.SelectMany(each => Folders(root + each, "*"))
+            .Concat(Folders($"{root}/usr", "pgsql-*"));
+        // Each folder's name ends with the version, as in /usr/lib/postgresql/16 and /usr/pgsql-16.
+        var versions = versionFolders.Select(each => ServerOptions.NumberOf(each.Split('/', '-')[^1]))
+            .OfType<int>().Distinct();
         return versions.SelectMany(version => new (int Version, ServerPaths Paths)[]
             {
                 (version, new($"{root}/usr/lib/postgresql/{version}/bin", DebianData(version), Config: "")),
@@ -141,7 +157,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     private static string[] Folders(string parent, string pattern) =>
         Directory.Exists(parent) ? Directory.GetDirectories(parent, pattern, new EnumerationOptions()) : [];
 
-    /// <summary>The file with which the server ran before the agent adopted it; null if that is unknown.</summary>
+    /// <summary>
+    /// Returns the configuration file with which the server ran before the agent adopted it; null if that is unknown.
+    /// </summary>
     private static string? KnownConfig(string data)
     {
         var paths = new ServerPaths(Programs: "", data, Config: "");
@@ -160,7 +178,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         var config = ConfigArgument().Match(arguments) is { Success: true } given
             ? given.Groups[1].Value
             : $"{folder}/postgresql.conf";
-        return !config.Contains(".ocf/") && (DataNamedIn(config) ?? folder) == data ? config : null;
+        var isGeneratedByAgent = config.Contains(".ocf/");
+        if (isGeneratedByAgent) return null;
+        var configuredData = DataNamedIn(config) ?? folder;
+        return configuredData == data ? config : null;
     }
 
     /// <summary>
@@ -176,10 +197,14 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .FirstOrDefault(each => (isSettled ? DataNamedAtTopOf(each) : DataNamedIn(each)) == data, own);
     }
 
-    /// <summary>Returns the <c>data_directory</c> that a configuration file or its includes set; null if there is no absolute one.</summary>
+    /// <summary>
+    /// Returns the <c>data_directory</c> that a configuration file or its includes set; null if there is no absolute
+    /// one.
+    /// </summary>
     private static string? DataNamedIn(string? config) =>
         config is null ? null : DataIn(ConfigurationText.Read(config));
 
+    /// <summary>Like <see cref="DataNamedIn"/>, but does not follow includes.</summary>
     private static string? DataNamedAtTopOf(string config) =>
         DataIn([.. ConfigurationText.Parse(ServerFiles.Peek(config))]);
 
@@ -187,12 +212,15 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         ? Path.TrimEndingDirectorySeparator(data)
         : null;
 
+    /// <summary>Captures the 16 of <c>postgres (PostgreSQL) 16.4</c>.</summary>
     [GeneratedRegex(@"\) (\d+)")]
     private static partial Regex MajorVersion();
 
+    /// <summary>Captures the folder of <c>"-D" "/path"</c> or <c>"-D/path"</c> in <c>postmaster.opts</c>.</summary>
     [GeneratedRegex("\"-D(?:\" \")?(/[^\"]*)\"")]
     private static partial Regex FolderArgument();
 
+    /// <summary>Captures the path of the <c>config_file</c> argument in <c>postmaster.opts</c>.</summary>
     [GeneratedRegex("\"(?:--|-c)?config[-_]file=(/[^\"]*)\"")]
     private static partial Regex ConfigArgument();
 }

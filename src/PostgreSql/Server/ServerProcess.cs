@@ -6,7 +6,10 @@ namespace Ocf.PostgreSql;
 /// <summary>Inspects one server process through <c>/proc</c>, which works without a SQL session.</summary>
 internal sealed partial record ServerProcess(int Id)
 {
+    /// <summary>The values of <see cref="Kind"/> that the agent looks for.</summary>
     public const string Startup = "startup", Receiver = "walreceiver", Sender = "walsender", Archiver = "archiver";
+
+    /// <summary>The command-line argument that marks a <see cref="Keeper"/> process.</summary>
     public const string KeeperArgument = "--postgresql-keeper";
 
     private static readonly TimeSpan WakeTimeout = TimeSpan.FromMilliseconds(200);
@@ -37,7 +40,16 @@ internal sealed partial record ServerProcess(int Id)
     public bool IsStopped => Field("State") is ['T' or 't', ..];
 
     /// <summary>Whether SIGKILL is pending, so that the process ends as soon as its system call returns.</summary>
-    public bool IsKilled => (WalText.Hex(Field("ShdPnd")) & 1UL << (ProcessEntry.Kill - 1)) != 0;
+    public bool IsKilled
+    {
+        get
+        {
+            // ShdPnd is a hexadecimal mask of the pending signals, in which signal n has bit n - 1.
+            var pendingSignals = WalText.Hex(Field("ShdPnd"));
+            var killBit = 1UL << (ProcessEntry.Kill - 1);
+            return (pendingSignals & killBit) != 0;
+        }
+    }
 
     /// <summary>
     /// For the startup process: whether it has replayed all available WAL. It closes its segment when it finds no
@@ -47,6 +59,7 @@ internal sealed partial record ServerProcess(int Id)
 
     private bool IsAsleep => Field("State") is ['S', ..];
 
+    /// <summary>How often the process has gone to sleep since it started.</summary>
     private long Sleeps => long.TryParse(Field("voluntary_ctxt_switches"), out var count) ? count : 0;
 
     /// <summary>The children of a postmaster, by their <see cref="Kind"/>.</summary>
@@ -54,7 +67,9 @@ internal sealed partial record ServerProcess(int Id)
         .Where(each => each.Parent == postmaster).Select(each => new ServerProcess(each.Id))
         .ToLookup(each => each.Kind);
 
-    /// <summary>Returns the data directory of each keeper process of that resource on this machine, by process id.</summary>
+    /// <summary>
+    /// Returns the data directory of each keeper process of that resource on this machine, by process id.
+    /// </summary>
     public static Dictionary<int, string> KeepersOf(string resource)
     {
         Dictionary<int, string> keepers = [];
@@ -68,8 +83,11 @@ internal sealed partial record ServerProcess(int Id)
     public bool Signal(int signal) => Libc.Signal(Id, signal) == 0;
 
     /// <summary>
-    /// Signals the process until it has provably gone once through its main loop, and so has left the wait event that it showed. An earlier signal is no proof, since the process may not have been scheduled yet. It must fall asleep twice: it shows the event before it sleeps, so the first sleep may still belong to that event.
+    /// Signals the process until it has provably run once through its main loop, and so has left the wait event that it
+    /// was reporting. Sending a signal alone is no proof, since the process may not have been scheduled yet. It must go
+    /// to sleep twice: it reports the event before it sleeps, so the first sleep may still belong to that event.
     /// </summary>
+    /// <returns>False if the process could not be signalled, or did not go to sleep again in time.</returns>
     public bool HasLooped()
     {
         var before = Sleeps;
@@ -87,11 +105,13 @@ internal sealed partial record ServerProcess(int Id)
         ? open.Select(each => Path.GetFileName(each.Target)).FirstOrDefault(WalFolder.IsSegment)
         : "";
 
+    /// <summary>Returns the file descriptors of the process that are sockets.</summary>
     public IEnumerable<int> FindSockets() =>
         from each in ReadDescriptors() ?? []
         where each.Target.StartsWith("socket:", StringComparison.Ordinal)
         select each.Number;
 
+    /// <summary>Returns the open file descriptors and what they refer to; null if they cannot be read.</summary>
     private List<(int Number, string Target)>? ReadDescriptors()
     {
         try
@@ -105,6 +125,7 @@ internal sealed partial record ServerProcess(int Id)
         }
     }
 
+    /// <summary>Returns the value of a field of <c>/proc/PID/status</c>; empty if it is missing.</summary>
     private string Field(string name) =>
         Read("status").Split($"\n{name}:") is [_, var rest] ? rest.Split('\n', 2)[0].Trim() : "";
 

@@ -3,14 +3,16 @@ using Ocf.Real;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>A program has ended with an exit code other than zero.</summary>
+/// <summary>Thrown when a program exits with a code other than zero.</summary>
 internal sealed class ProgramFailure(int exitCode, string message) : IOException(message)
 {
     public int ExitCode => exitCode;
 }
 
-/// <summary>Runs PostgreSQL's programs, with messages in English and without the variables of the agent.</summary>
-/// <param name="cancellation">Kills the program that runs.</param>
+/// <summary>
+/// Runs PostgreSQL's programs, with messages in English and without the agent's environment variables.
+/// </summary>
+/// <param name="cancellation">Kills the running program and its children.</param>
 internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancellation = default)
 {
     private const int MaxLines = 1000;
@@ -18,15 +20,23 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
     public static readonly string[] Needed =
         ["postgres", "initdb", "psql", "pg_basebackup", "pg_controldata", "pg_rewind"];
 
+    /// <summary>Builds the path, arguments and environment with which a command is started.</summary>
     /// <param name="command">One of <see cref="Needed"/>, or a program of the system.</param>
-    public Launch LaunchOf(params string[] command) => new(
-        Needed.Contains(command[0]) ? Path.Combine(paths.Programs, command[0]) : Launch.Find(command[0]), command[1..],
-        [$"PATH={paths.Programs}:/usr/local/bin:/usr/bin:/bin", "LANG=C.UTF-8", .. VariablesFor(command[0])]);
+    public Launch LaunchOf(params string[] command)
+    {
+        var program = command[0];
+        var executable = Needed.Contains(program) ? Path.Combine(paths.Programs, program) : Launch.Find(program);
+        return new(
+            executable, command[1..],
+            [$"PATH={paths.Programs}:/usr/local/bin:/usr/bin:/bin", "LANG=C.UTF-8", .. VariablesFor(program)]);
+    }
 
-    /// <returns>The last lines that it has printed.</returns>
-    /// <exception cref="IOException">It has failed.</exception>
+    /// <summary>Runs a command and waits for it to exit.</summary>
+    /// <returns>The last lines of its output.</returns>
+    /// <exception cref="IOException">The program has failed.</exception>
     public List<string> Run(params string[] command) => Run(_ => false, command);
 
+    /// <summary>Runs a command, and returns the last lines of its output that the callback did not consume.</summary>
     /// <param name="takes">Receives each output line, and returns true if it has consumed the line.</param>
     public List<string> Run(Func<string, bool> takes, params string[] command)
     {
@@ -48,15 +58,13 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
 
         kill.Dispose();
         var code = ChildProcess.ExitCodeOf(ChildProcess.Collect(child).Status);
-        if (code != 0)
-            throw new ProgramFailure(
-                code,
-                lines.Find(each => each.Contains("error: "))
-                ?? $"{command[0]}: {string.Join("; ", lines.TakeLast(2).Select(MessageOf))} (exit code {code})");
-        return lines;
+        if (code == 0) return lines;
+        var message = lines.Find(each => each.Contains("error: "))
+            ?? $"{command[0]}: {string.Join("; ", lines.TakeLast(2).Select(MessageOf))} (exit code {code})";
+        throw new ProgramFailure(code, message);
     }
 
-    /// <summary>A line of the server's log without its time and level, which would fill a status line.</summary>
+    /// <summary>Removes the time and level from a line of the server's log, so that it fits in a status line.</summary>
     public static string MessageOf(string line) => line.Split(":  ", 2)[^1];
 
     /// <summary>Returns the value that the server would use for a setting with that configuration file.</summary>
@@ -64,12 +72,15 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
         Run("postgres", "-C", name, "-D", paths.ConfigFolder, "-c", $"config_file={config}")[^1];
 
     /// <summary>
-    /// Debian starts a server with the variables of the file <c>environment</c>. The commands of an archive inherit
-    /// them, and may find their credentials there.
+    /// Returns the extra environment variables of a program. Debian starts a server with the variables of the file
+    /// <c>environment</c>. Archive and restore commands inherit them, and may find their credentials there.
     /// </summary>
-    private IEnumerable<string> VariablesFor(string program) =>
-        program is "postgres" or "sh" && paths.ConfigFolder != paths.Data
-            ? ConfigurationText.Read(Path.Combine(paths.ConfigFolder, "environment"))
-                .Where(each => each.Name is not ("PATH" or "LANG")).Select(each => $"{each.Name}={each.Value}")
-            : [];
+    private IEnumerable<string> VariablesFor(string program)
+    {
+        var usesEnvironmentFile = program is "postgres" or "sh" && paths.ConfigFolder != paths.Data;
+        if (!usesEnvironmentFile) return [];
+        return ConfigurationText.Read(Path.Combine(paths.ConfigFolder, "environment"))
+            .Where(each => each.Name is not ("PATH" or "LANG"))
+            .Select(each => $"{each.Name}={each.Value}");
+    }
 }

@@ -6,7 +6,9 @@ namespace Ocf.PostgreSql;
 /// Holds the keeper's SQL session, and probes whether the server admits new ones. A login blocks while a catalog is
 /// locked, which on a standby may last until its promotion, so the probes run in the background.
 /// </summary>
-/// <param name="open">Opens a session with that timeout. If its second argument is true, the session is a WAL sender.</param>
+/// <param name="open">
+/// Opens a session with the given timeout. If its second argument is true, the session is a WAL sender.
+/// </param>
 internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> open) : IDisposable
 {
     private static readonly TimeSpan ProbePause = TimeSpan.FromSeconds(5), RetryPause = TimeSpan.FromSeconds(1);
@@ -17,7 +19,9 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     private Task<SqlSession>? _probe;
     private string _lastRefusal = "";
 
-    /// <summary>When the first ping since the last answer began, as a <c>Stopwatch</c> timestamp; null after an answer.</summary>
+    /// <summary>
+    /// When the first ping since the last answer began, as a <c>Stopwatch</c> timestamp; null after an answer.
+    /// </summary>
     private long? _silentSince;
 
     /// <summary>Why the server admits no new session; empty if no refusal is known.</summary>
@@ -35,8 +39,8 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         from pg_stat_get_activity(null) where backend_type = 'client backend'
         """) is [["t"]];
 
-    /// <summary>Takes the result of the last probe, and begins the next when it is due.</summary>
-    /// <exception cref="ServerEnded">Not even the postmaster answers.</exception>
+    /// <summary>Handles the result of the last probe, and starts the next probe when it is due.</summary>
+    /// <exception cref="ServerEnded">The postmaster itself has stopped answering pings.</exception>
     public void Probe()
     {
         if (_probe is { IsCompleted: true } probe)
@@ -75,6 +79,10 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         }
     }
 
+    /// <summary>
+    /// Runs statements in the keeper's session, which is opened if necessary. A session whose connection breaks is
+    /// closed, so that the next query opens a new one.
+    /// </summary>
     public List<string[]> Query(string statements, TimeSpan timeout)
     {
         try
@@ -95,7 +103,8 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     /// </summary>
     public List<string[]> QueryBriefly(string statements) => Query(statements, SlowAnswer);
 
-    /// <returns>Null if there is no session, or it gives no prompt answer.</returns>
+    /// <summary>Runs a query with a short timeout, but never opens a session.</summary>
+    /// <returns>The rows; null if there is no session, or the query fails or times out.</returns>
     public List<string[]>? TryQuery(string statements)
     {
         try

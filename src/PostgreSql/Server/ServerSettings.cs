@@ -11,7 +11,9 @@ namespace Ocf.PostgreSql;
 /// Generates the configuration file that the server starts with: first the agent's defaults, then an include of the
 /// operator's unchanged <c>postgresql.conf</c>, then the settings that replication depends on.
 /// </summary>
-/// <param name="Included">The operator's configuration file to include; see <see cref="OperatorSettings.Usable"/>.</param>
+/// <param name="Included">
+/// The operator's configuration file to include; see <see cref="OperatorSettings.Usable"/>.
+/// </param>
 /// <param name="Upstream">The connection string for the copy to stream from; empty for none.</param>
 /// <param name="Rule">
 /// The synchronous replication rule. A standby's rule names no real standby, so after a manual promotion no commit is
@@ -21,7 +23,10 @@ namespace Ocf.PostgreSql;
 internal sealed partial record ServerSettings(
     NodeId Self, string Port, string SlotSize, string Included, string Upstream, SyncRule Rule, bool MayRecycle = true)
 {
-    /// <summary>A setting whose value is new with each file, and so shows which one is in force.</summary>
+    /// <summary>
+    /// The name of a setting that gets a new value each time the file is written. Its value in the server shows which
+    /// version of the file has been loaded.
+    /// </summary>
     public const string Stamp = "ocf.stamp";
 
     public const string Defaults = """
@@ -44,7 +49,9 @@ internal sealed partial record ServerSettings(
         "restore_command", "archive_cleanup_command",
     ];
 
-    /// <summary>Together with <see cref="Emptied"/>, all that <see cref="Write"/> overrides.</summary>
+    /// <summary>
+    /// Settings whose values the agent chooses. <see cref="Write"/> overrides these and <see cref="Emptied"/>.
+    /// </summary>
     private static readonly string[] Chosen =
     [
         "data_directory", "port", "hot_standby", "wal_log_hints", "fsync", "full_page_writes", "restart_after_crash",
@@ -57,14 +64,22 @@ internal sealed partial record ServerSettings(
     public string Common { get; init; } = "";
 
     /// <summary>
-    /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of those slots get no WAL before the standbys on these nodes have it, or they would skip the changes that a new primary writes at the same positions.
+    /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of
+    /// those slots get no WAL before the standbys on these nodes have it. Otherwise they would skip the changes that a
+    /// new primary writes at the same WAL positions.
     /// </summary>
     public NodeSet? Successors { get; init; }
 
-    /// <summary>Whether archiving is suspended; see <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL meanwhile.</summary>
+    /// <summary>
+    /// Whether archiving is suspended; see <see cref="DatabaseRecord.HoldsArchiving"/>. The server keeps its WAL
+    /// meanwhile.
+    /// </summary>
     public bool HoldsArchiving { get; init; }
 
-    /// <summary>The value of <c>synchronous_standby_names</c>. No standby is named <c>ocf_nobody</c>, so that name holds all commits.</summary>
+    /// <summary>
+    /// The value of <c>synchronous_standby_names</c>. No standby is named <c>ocf_nobody</c>, so that name makes all
+    /// commits wait.
+    /// </summary>
     public string StandbyNames => Rule.IsAlone ? ""
         : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(NameOf).DefaultIfEmpty("ocf_nobody"))})";
 
@@ -95,35 +110,55 @@ internal sealed partial record ServerSettings(
     /// <summary>Writes the file. It need not be durable, as each start writes it again.</summary>
     public void Write(ServerPaths paths, string stamp)
     {
-        (string Name, string Value)[] owned =
+        var owned = ListOwnedSettings(paths, stamp);
+        CommentOutOverrides(paths, owned.Select(each => each.Name));
+        var failoverSlotLines = Successors is { } nodes && ServerPaths.VersionIn(paths.Data) >= 17
+            ? "sync_replication_slots = on\nhot_standby_feedback = on\n"
+                + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(SlotOf))}'"
+            : "";
+        string[] lines =
+        [
+            "# Ocf rewrites this file. Put your settings into the one that it includes.",
+            Defaults,
+            failoverSlotLines,
+            $"include {Quote(Included)}",
+            .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
+            HoldsArchiving ? "archive_command = ''\narchive_library = ''" : "",
+            // Without an upstream, an election may be waiting for the replay, so no query may delay the replay.
+            Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
+        ];
+        TemporaryFile.Replace(FileOf(paths), file => file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+    }
+
+    /// <summary>Returns the settings that override the operator's, with their values.</summary>
+    private List<(string Name, string Value)> ListOwnedSettings(ServerPaths paths, string stamp)
+    {
+        List<(string Name, string Value)> owned =
         [
             ("data_directory", paths.Data), ("port", Port), ("hot_standby", "on"), ("wal_log_hints", "on"),
             ("fsync", "on"), ("full_page_writes", "on"), ("restart_after_crash", "off"),
             ("max_slot_wal_keep_size", SlotSize), ("ignore_invalid_pages", "off"), ("recovery_min_apply_delay", "0"),
             ("recovery_target_timeline", "latest"), ("primary_conninfo", Upstream), ("primary_slot_name", SlotOf(Self)),
             ("synchronous_standby_names", StandbyNames), ("wal_receiver_status_interval", "1s"), (Stamp, stamp),
-            .. Emptied.Concat(ServerPaths.VersionIn(paths.Data) < 16 ? ["promote_trigger_file"] : [])
-                .Select(name => (name, "")),
-            .. MayRecycle ? [] : new[] { ("wal_recycle", "off") },
         ];
-        // The server reads the file of ALTER SYSTEM last, so comment out its lines that would override the agent.
-        ServerFiles.Edit(paths.AutoConfig, text => SettingName().Replace(text, line =>
-            owned.Any(each => each.Name.Equals(line.Groups[1].Value, StringComparison.OrdinalIgnoreCase))
-                ? $"# Ocf sets this: {line}"
-                : line.Value));
-        string[] lines =
-        [
-            "# Ocf rewrites this file. Put your settings into the one that it includes.", Defaults,
-            Successors is { } nodes && ServerPaths.VersionIn(paths.Data) >= 17
-                ? "sync_replication_slots = on\nhot_standby_feedback = on\n"
-                    + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(SlotOf))}'"
-                : "",
-            $"include {Quote(Included)}", .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
-            HoldsArchiving ? "archive_command = ''\narchive_library = ''" : "",
-            // Without an upstream, an election may be waiting for the replay, so no query may delay the replay.
-            Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
-        ];
-        TemporaryFile.Replace(FileOf(paths), file => file.Write(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+        owned.AddRange(Emptied.Select(name => (name, "")));
+        // PostgreSQL 16 removed this setting.
+        if (ServerPaths.VersionIn(paths.Data) < 16) owned.Add(("promote_trigger_file", ""));
+        if (!MayRecycle) owned.Add(("wal_recycle", "off"));
+        return owned;
+    }
+
+    /// <summary>
+    /// Comments out the named settings in the file of <c>ALTER SYSTEM</c>. The server reads that file last, so its
+    /// lines would override the agent's values.
+    /// </summary>
+    private static void CommentOutOverrides(ServerPaths paths, IEnumerable<string> names)
+    {
+        ServerFiles.Edit(paths.AutoConfig, text => SettingName().Replace(text, CommentOutIfOwned));
+
+        string CommentOutIfOwned(Match line) => names.Contains(line.Groups[1].Value, StringComparer.OrdinalIgnoreCase)
+            ? $"# Ocf sets this: {line}"
+            : line.Value;
     }
 
     /// <summary>Quotes a value for a configuration file or a connection string.</summary>

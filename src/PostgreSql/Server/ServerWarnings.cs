@@ -3,10 +3,14 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Finds conditions that harm clients now or at the next failover, although the server runs and replicates.
+/// Finds conditions that harm clients now or at the next failover, although the server runs and replicates. Each check
+/// returns the text of its warning, or null if there is nothing to report.
 /// </summary>
 internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyContext context, bool isPrimary)
 {
+    /// <summary>
+    /// SQL lists of values: the spellings of "on", and the <c>synchronous_commit</c> values that lose no commit.
+    /// </summary>
     private const string On = "'on', 'true', 'yes', '1'", Safe = $"({On}, 'remote_apply')";
 
     /// <summary>Joins all warnings, so that one that an operator tolerates does not hide the next.</summary>
@@ -16,7 +20,10 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     public string Find() => Join(
         WrongRule(), ReadOnly(), FullConnections(), IdleSlot(), UnfitSetting(), WeakCommits(), ChangedCollation());
 
-    /// <summary>A subquery for the value in the configuration files, which the agent's own session overrides.</summary>
+    /// <summary>
+    /// Builds a subquery for a setting's value in the configuration files. The agent cannot use the session's value,
+    /// because its own session overrides the setting.
+    /// </summary>
     private static string InFiles(string name) =>
         $"(select lower(setting) as value from pg_file_settings where lower(name) = '{name}' order by seqno desc "
         + "limit 1) last";
@@ -53,31 +60,42 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// Warns of a changed collation version. Another version of ICU or the C library may sort text differently than the
     /// indexes do.
     /// </summary>
-    private string? ChangedCollation() => isPrimary && query("""
-        select datname, datcollversion, actual from pg_database, pg_database_collation_actual_version(oid) actual
-        where datallowconn and datcollversion <> actual order by 1 limit 1
-        """) is [[var name, var made, var actual]]
-        ? $"the database {name} was made with collation version {made}, and this node has {actual}: reindex it, and "
-            + "run ALTER DATABASE with REFRESH COLLATION VERSION"
-        : null;
+    private string? ChangedCollation()
+    {
+        if (!isPrimary) return null;
+        var rows = query("""
+            select datname, datcollversion, actual from pg_database, pg_database_collation_actual_version(oid) actual
+            where datallowconn and datcollversion <> actual order by 1 limit 1
+            """);
+        if (rows is not [[var name, var made, var actual]]) return null;
+        return
+            $"the database {name} was made with collation version {made}, and this node has {actual}: reindex it, and "
+            + "run ALTER DATABASE with REFRESH COLLATION VERSION";
+    }
 
-    private string? WrongRule() =>
-        query("select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1")
-            is [[var line, var error]]
-            ? $"pg_hba.conf does not load, so the next start would fail: fix line {line}, {error}"
-            : null;
+    private string? WrongRule()
+    {
+        var rows =
+            query("select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1");
+        if (rows is not [[var line, var error]]) return null;
+        return $"pg_hba.conf does not load, so the next start would fail: fix line {line}, {error}";
+    }
 
     /// <summary>
     /// Warns of an idle slot that retains WAL on a standby. A former primary keeps the slots of consumers that have
     /// moved to the new one.
     /// </summary>
-    private string? IdleSlot() => !isPrimary && query("""
-        select slot_name from pg_get_replication_slots() slot
-        where not active and slot_name !~ '^ocf_[0-9]+$' and wal_status = 'extended'
-            and to_jsonb(slot) ->> 'synced' is distinct from 'true' order by 1 limit 1
-        """) is [[var slot]]
-        ? $"the idle slot {slot} keeps WAL here: call pg_drop_replication_slot on this copy if nothing needs it"
-        : null;
+    private string? IdleSlot()
+    {
+        if (isPrimary) return null;
+        var rows = query("""
+            select slot_name from pg_get_replication_slots() slot
+            where not active and slot_name !~ '^ocf_[0-9]+$' and wal_status = 'extended'
+                and to_jsonb(slot) ->> 'synced' is distinct from 'true' order by 1 limit 1
+            """);
+        if (rows is not [[var slot]]) return null;
+        return $"the idle slot {slot} keeps WAL here: call pg_drop_replication_slot on this copy if nothing needs it";
+    }
 
     /// <summary>
     /// Warns of WAL sender settings that do not suit the cluster. Making a new copy needs two WAL senders.
@@ -88,7 +106,8 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
         var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
         if (ServerOptions.NumberOf(row[0]) < needed)
             return $"max_wal_senders is {row[0]}, too few for the other copies: raise it to {needed}, and restart";
-        return row[1] == "0" && context.Settings.Mode == ReplicationMode.Sync && needed > 0
+        var isTimeoutDisabled = row[1] == "0";
+        return isTimeoutDisabled && context.Settings.Mode == ReplicationMode.Sync && needed > 0
             ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"
             : null;
     }

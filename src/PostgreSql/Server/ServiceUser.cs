@@ -11,7 +11,8 @@ namespace Ocf.PostgreSql;
 /// that they name.
 /// </summary>
 /// <remarks>
-/// Root stays the saved user id, so that the agent can still connect to the node's socket. The kernel drops the saved id in every program that is started.
+/// Root stays the saved user id, so that the agent can still connect to the node's socket. The kernel drops the saved
+/// id in every program that is started.
 /// </remarks>
 internal sealed partial class ServiceUser : IDisposable
 {
@@ -23,9 +24,10 @@ internal sealed partial class ServiceUser : IDisposable
 
     private ServiceUser(uint id) => _id = id;
 
+    /// <summary>Switches the process to the named user. Disposing the result switches back.</summary>
     public static ServiceUser Become(string name)
     {
-        const int idAt = 16, groupAt = 20; // In struct passwd.
+        const int idAt = 16, groupAt = 20; // The offsets of pw_uid and pw_gid in struct passwd.
         const uint ownerOnly = 0b000_111_111;
         var entry = Libc.FindUser(name);
         if (entry == 0)
@@ -46,7 +48,10 @@ internal sealed partial class ServiceUser : IDisposable
         return user;
     }
 
-    /// <summary>Connects to the node as the caller. Only this thread is root meanwhile, for one system call.</summary>
+    /// <summary>
+    /// Connects to the node's socket as the user who started the agent, normally root. Only this thread switches to
+    /// that user, and only for one system call.
+    /// </summary>
     public Task<ITransport> DialAsync(string path, CancellationToken cancellation)
     {
         const int unix = 1, stream = 1;

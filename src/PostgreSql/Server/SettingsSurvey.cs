@@ -3,7 +3,10 @@ using System.Text;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>How the settings of a running server differ from its files, and from those of another copy.</summary>
+/// <summary>
+/// A snapshot of a running server's settings. It shows which settings wait for a restart, which are overridden by
+/// <c>ALTER SYSTEM</c>, and which differ from those of another copy.
+/// </summary>
 internal sealed class SettingsSurvey
 {
     private const string Rules = "pg_hba.conf";
@@ -12,10 +15,14 @@ internal sealed class SettingsSurvey
     private static readonly string[] OfNode =
         ["listen_addresses", "cluster_name", "hba_file", "ident_file", "external_pid_file"];
 
-    /// <summary>What <c>Digest</c> compares, by setting name: the number of a limit, or else a hash of the value.</summary>
+    /// <summary>
+    /// The content of <see cref="Digest"/>, by setting name: the value of a limit, or a hash of any other value.
+    /// </summary>
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);
 
-    /// <param name="commonFile">The file with the settings of the cluster file; see <see cref="OperatorSettings.CommonFile"/>.</param>
+    /// <param name="commonFile">
+    /// The file with the settings of the cluster file; see <see cref="OperatorSettings.CommonFile"/>.
+    /// </param>
     public SettingsSurvey(Func<string, List<string[]>> query, ServerPaths paths, string commonFile)
     {
         var noted = ServerLimits.Noted(paths);
@@ -23,22 +30,18 @@ internal sealed class SettingsSurvey
         var lines = query("select lower(name), setting, sourcefile from pg_file_settings order by seqno")
             .FindAll(row => row[2] != paths.AutoConfig || !noted.Contains($"{row[0]}={row[1]}"));
         var limits = ServerLimits.Read(query, lines).ToList();
-        // The columns are the name, the value, whether a restart is pending, and whether the operator's files set a value other than the default.
+        // The columns are the name, the value, whether a restart is pending, and whether the operator's files set a
+        // value other than the default.
         var rows = query("""
             select name, reset_val, pending_restart, source = 'configuration file'
                 and reset_val is distinct from boot_val and sourcefile <> current_setting('config_file')
             from pg_settings where pending_restart or source = 'configuration file'
             """).FindAll(row => !ServerSettings.IsOwned(row[0]) && !limits.Exists(each => each.Name == row[0]));
-        Pending =
-        [
-            .. rows.Where(row => row[2] == "t").Select(row => row[0])
-                .Concat(limits.Where(each => each.Running != each.Wanted).Select(each => each.Name))
-                .Order(StringComparer.Ordinal),
-        ];
+        var pendingSettings = rows.Where(row => row[2] == "t").Select(row => row[0]);
+        var pendingLimits = limits.Where(each => each.Running != each.Wanted).Select(each => each.Name);
+        Pending = [.. pendingSettings.Concat(pendingLimits).Order(StringComparer.Ordinal)];
         LowersLimits = limits.Exists(each => each.Running > each.Wanted);
-        Overridden = lines.Where(row => row[2] == commonFile).GroupBy(row => row[0], row => row[1])
-            .FirstOrDefault(set => lines.FindLast(row => row[0] == set.Key) is [_, var value, var file]
-                && file == paths.AutoConfig && value != set.Last())?.Key;
+        Overridden = FindOverriddenSetting(lines, commonFile, paths);
 
         foreach (var row in rows.Where(row => row[3] == "t" && !OfNode.Contains(row[0])))
             _values[row[0]] = Hash(row[1]);
@@ -69,10 +72,26 @@ internal sealed class SettingsSurvey
     {
         var own = Digest.Split(' ');
         var theirs = digest.Split(' ');
-        return digest == ""
-            ? []
-            : own.Except(theirs).Concat(theirs.Except(own)).Select(each => each.Split('=')[0]).Distinct()
-                .Order(StringComparer.Ordinal);
+        if (digest == "") return [];
+        var differingEntries = own.Except(theirs).Concat(theirs.Except(own));
+        return differingEntries.Select(each => each.Split('=')[0]).Distinct().Order(StringComparer.Ordinal);
+    }
+
+    /// <summary>
+    /// Returns the first setting of the cluster file to which <c>ALTER SYSTEM</c> gives another value, or null.
+    /// </summary>
+    /// <param name="lines">The name, value and file of each configuration line, in the order of reading.</param>
+    private static string? FindOverriddenSetting(List<string[]> lines, string commonFile, ServerPaths paths)
+    {
+        var commonValuesByName = lines.Where(row => row[2] == commonFile).GroupBy(row => row[0], row => row[1]);
+        foreach (var commonValues in commonValuesByName)
+        {
+            var effectiveLine = lines.FindLast(row => row[0] == commonValues.Key);
+            if (effectiveLine is [_, var value, var file] && file == paths.AutoConfig && value != commonValues.Last())
+                return commonValues.Key;
+        }
+
+        return null;
     }
 
     private static string Hash(string value) =>

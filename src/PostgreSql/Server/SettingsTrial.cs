@@ -14,10 +14,13 @@ internal sealed record TrialSetup(string Settings, string[] Rules)
     /// <summary>The files and folders that relative paths in the settings and the rules can name.</summary>
     public string[] Files { get; init; } = [];
 
-    /// <summary>The files for TLS are not on this node yet, so the trial runs without it.</summary>
+    /// <summary>Whether the TLS files are not on this node yet, so that the trial must run without TLS.</summary>
     public bool LacksCertificates { get; init; }
 
-    /// <summary>False if the lines were put together from several files, so that their numbers mean nothing.</summary>
+    /// <summary>
+    /// Whether error messages give line numbers. False if the lines were put together from several files, so that
+    /// their numbers mean nothing.
+    /// </summary>
     public bool NamesLines { get; init; } = true;
 }
 
@@ -31,7 +34,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     private const string WrongRule =
         "select line_number, error from pg_hba_file_rules where type is null and error is not null limit 1";
 
-    /// <returns>What is wrong; null if nothing is.</returns>
+    /// <summary>Starts a temporary server with the settings, checks it, and removes it again.</summary>
+    /// <returns>An error message; null if the settings and rules are valid.</returns>
     public string? Run(TrialSetup setup)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-trial-").FullName;
@@ -63,7 +67,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         }
     }
 
-    /// <returns>The file that the server starts with.</returns>
+    /// <summary>Creates the temporary database and its configuration file.</summary>
+    /// <returns>The path of that configuration file.</returns>
     private string CreateDatabase(ServerPaths trial, TrialSetup setup, string folder)
     {
         new ServerPrograms(paths, cancellation)
@@ -105,6 +110,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     private string ReadSetting(ServerPaths trial, string config, string name) =>
         new ServerPrograms(paths, cancellation).Run(["postgres", "-C", name, .. PlacesOf(trial, config)])[^1];
 
+    /// <summary>Returns the arguments that point the server at the trial's files instead of the real ones.</summary>
     private static string[] PlacesOf(ServerPaths trial, string config) =>
     [
         "-D", trial.Data, $"--config_file={config}", $"--data_directory={trial.Data}",
@@ -150,9 +156,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// </summary>
     private static string? FindWrongArchiveLibrary(SqlSession session)
     {
-        if (session.Query("select quote_literal(nullif(current_setting('archive_library'), ''))")
-            is not [[not "" and var library]])
-            return null;
+        var rows = session.Query("select quote_literal(nullif(current_setting('archive_library'), ''))");
+        if (rows is not [[var library]] || library == "") return null;
         try
         {
             session.Query($"load {library}");
@@ -172,14 +177,16 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     {
         var complaints = serverLog.Select(line => Complaint().Match(line)).Where(each => each.Success).ToList();
         var fatal = complaints.Find(each => each.Groups[1].Value == "FATAL");
-        var reason = (fatal?.Value.Contains("contains errors") == true ? complaints[0] : fatal)?.Groups[2].Value
-            ?? serverLog.LastOrDefault("the server does not start");
+        var cause = fatal?.Value.Contains("contains errors") == true ? complaints[0] : fatal;
+        var reason = cause?.Groups[2].Value ?? serverLog.LastOrDefault("the server does not start");
         return setup.NamesLines ? $"'settings': {Place().Replace(reason, " in line $1")}" : Place().Replace(reason, "");
     }
 
+    /// <summary>Captures the level and the text of a message in the server's log.</summary>
     [GeneratedRegex(@"(LOG|FATAL):  (.*)")]
     private static partial Regex Complaint();
 
+    /// <summary>Matches the location in a message about a configuration file, and captures the line number.</summary>
     [GeneratedRegex(" in file \"[^\"]*\" line (\\d+)")]
     private static partial Regex Place();
 }

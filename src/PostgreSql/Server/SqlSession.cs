@@ -19,6 +19,9 @@ internal sealed class SqlSession : IDisposable
 {
     private const int MaxMessage = 1 << 20;
 
+    /// <summary>A message header is a type byte and a four-byte length that includes itself.</summary>
+    private const int LengthSize = 4, HeaderSize = 1 + LengthSize;
+
     // The defaults of the role or database must not change what the agent's statements mean, or make them wait.
     private const string Options = "-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 "
         + "-c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed "
@@ -55,7 +58,8 @@ internal sealed class SqlSession : IDisposable
         if (session.Read(1) is null) throw new IOException("the server does not answer");
     }
 
-    /// <param name="isForReplication">Such a session is a WAL sender.</param>
+    /// <summary>Connects to the server's Unix socket, and logs in to the database <c>postgres</c>.</summary>
+    /// <param name="isForReplication">Whether to connect as a WAL sender.</param>
     public static SqlSession Open(string socket, string user, TimeSpan timeout, bool isForReplication = false)
     {
         var session = new SqlSession { Timeout = timeout };
@@ -77,7 +81,8 @@ internal sealed class SqlSession : IDisposable
         }
     }
 
-    /// <returns>The rows of all statements. NULL is empty.</returns>
+    /// <summary>Runs one or more SQL statements.</summary>
+    /// <returns>The rows of all statements. NULL is returned as an empty string.</returns>
     public List<string[]> Query(string statements)
     {
         IsReady = false;
@@ -87,6 +92,7 @@ internal sealed class SqlSession : IDisposable
 
     public void Dispose()
     {
+        // X is the Terminate message.
         if (IsReady && _socket.Connected) Send("X", body: "");
         _socket.Dispose();
     }
@@ -114,13 +120,18 @@ internal sealed class SqlSession : IDisposable
         _socket.Send(message, SocketFlags.None, out _);
     }
 
-    /// <summary>Reads messages until the server is ready for the next query. Each starts with a type byte and a four-byte length that includes itself. The types used here are ReadyForQuery (Z), DataRow (D), ErrorResponse (E) and Authentication (R), whose code zero means success.</summary>
+    /// <summary>
+    /// Reads messages until the server is ready for the next query. The message types used here are ReadyForQuery (Z),
+    /// DataRow (D), ErrorResponse (E) and Authentication (R), whose code zero means success.
+    /// </summary>
     private List<string[]> ReadRows()
     {
         var rows = new List<string[]>();
         SqlFault? fault = null;
-        while (Read(5) is { } header && Read(BinaryPrimitives.ReadInt32BigEndian(header.AsSpan(1)) - 4) is { } body)
+        while (Read(HeaderSize) is { } header)
         {
+            var bodyLength = BinaryPrimitives.ReadInt32BigEndian(header.AsSpan(1)) - LengthSize;
+            if (Read(bodyLength) is not { } body) break;
             IsReady = header[0] == 'Z';
             if (IsReady) return fault is null ? rows : throw fault;
             if (header[0] == 'D') rows.Add(RowOf(body));
@@ -132,7 +143,9 @@ internal sealed class SqlSession : IDisposable
         throw fault ?? new IOException("the server does not answer");
     }
 
-    /// <summary>Reads exactly that many bytes. Returns null if the count is invalid, or the connection ends or times out.</summary>
+    /// <summary>
+    /// Reads exactly that many bytes. Returns null if the count is invalid, or the connection ends or times out.
+    /// </summary>
     private byte[]? Read(int count)
     {
         if (count is < 0 or > MaxMessage) return null;
@@ -147,7 +160,9 @@ internal sealed class SqlSession : IDisposable
         return bytes;
     }
 
-    /// <summary>Parses a two-byte column count, and then each column's four-byte length and text. NULL has the length -1.</summary>
+    /// <summary>
+    /// Parses a two-byte column count, and then each column's four-byte length and text. NULL has the length -1.
+    /// </summary>
     private static string[] RowOf(ReadOnlySpan<byte> body)
     {
         var row = new string[BinaryPrimitives.ReadUInt16BigEndian(body)];
@@ -161,6 +176,7 @@ internal sealed class SqlSession : IDisposable
         return row;
     }
 
+    /// <summary>Parses an ErrorResponse. Each field starts with a code: C for the SQLSTATE, M for the text.</summary>
     private static SqlFault FaultOf(string[] fields)
     {
         return new SqlFault(Field('C'), Field('M'));

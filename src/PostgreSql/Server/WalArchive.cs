@@ -8,6 +8,10 @@ namespace Ocf.PostgreSql;
 /// since its promotion. So the primary publishes how far it has archived, the replication slots of all copies retain
 /// the rest, and the next primary archives that. A former primary that returns adds what its successors lacked.
 /// </summary>
+/// <remarks>
+/// An "inherited" file is one that this node archives on behalf of a previous primary. A "pass" is one background run
+/// over the agent's own queue of files; see <see cref="ArchivePass"/>.
+/// </remarks>
 internal sealed class WalArchive(ServerPaths paths) : IDisposable
 {
     /// <summary>
@@ -21,7 +25,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// </summary>
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
 
-    /// <summary>A command that has neither failed nor succeeded for this long hangs.</summary>
+    /// <summary>An archive command that has neither failed nor succeeded for this long counts as hung.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(2);
 
     private readonly ArchiveQueue _queue = new(paths);
@@ -33,14 +37,17 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>The time since the oldest file that waits for the server's archiver has changed.</summary>
     private readonly Stopwatch _sinceArchived = new();
 
-    /// <summary>For each inherited file that keeps failing, the values of the success counter at which it has failed.</summary>
+    /// <summary>
+    /// For each inherited file that keeps failing, the values of the success counter at which it has failed.
+    /// </summary>
     private readonly Dictionary<string, HashSet<string>> _doubts = [];
 
     private CancellationTokenSource? _cancellation;
 
-    /// <summary>The background pass that archives the queued files. Its result lists the files that have failed.</summary>
+    /// <summary>The background pass that archives the queued files. Its result lists the failed files.</summary>
     private Task<List<string>>? _pass;
 
+    /// <summary>The state of the server's archiver when the last pass started.</summary>
     private Archiver? _atPass;
     private string? _passFault;
 
@@ -59,6 +66,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>The slots must keep the WAL from here on.</summary>
     public ulong KeptFrom { get; private set; }
 
+    /// <summary>A warning about the archive for the status; null if there is none.</summary>
     public string? Fault => _waiting.Elapsed > DefaultWait && _queue.Files is [var first, ..]
         ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
         : FindUnconfirmed() ?? _readBack.Fault;
@@ -84,6 +92,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var history = new WalFolder(paths.Wal).HistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
         if (!isPrimary || _timeline != local.NewestTimeline)
         {
+            // The newest timeline is new to this primary, or this copy is a standby: start from the published range.
             Range = archiver.Mode == "on" ? ArchivedRange.Parse(published) : null;
             if (isPrimary && archiver.Mode == "on")
             {
@@ -98,7 +107,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (isPrimary && Range is { } range) Range = Extend(range, history, local.Position, archiver.SegmentSize);
         KeptFrom = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
-        // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So force a segment switch.
+        // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So
+        // force a segment switch.
         var needsSegmentSwitch = isPrimary && Range is not null && _queue.Ready is []
             && _doubts.Values.Any(each => each.Union([archiver.Successes]).Count() < Refusals);
         if (needsSegmentSwitch)
@@ -157,14 +167,16 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         return _sinceArchived.Elapsed > timeout ? ready.Length : 0;
     }
 
-    /// <summary>Queues what the last primary has not reported as archived, as far back as this copy has it.</summary>
+    /// <summary>
+    /// Queues the files that the previous primary has not reported as archived, as far back as this copy has them.
+    /// </summary>
+    /// <returns>The range that this primary continues from.</returns>
     private ArchivedRange Inherit(TimelineHistory history, ulong segmentSize)
     {
         var first = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
         var names = ArchivedRange.NamesBefore(history, segmentSize);
-        // The published range is usable only if it ends on an earlier timeline of this history. The first eight digits of a WAL file's name are its timeline.
-        if (Range is not { } last || !history.Ends.SkipLast(1).Any(each => last.To[..8] == $"{each.Timeline:X8}"))
+        if (Range is not { } last || !EndsOnEarlierTimeline(last))
         {
             // A crash can leave a complete segment without any status.
             _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => Has(each) && !_queue.IsDone(each)));
@@ -174,8 +186,16 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var found = names.TakeWhile(each => last.EndsBefore(each) && Has(each)).ToList();
         _queue.Inherit(found);
         if (names.ElementAtOrDefault(found.Count) is not { } lacking || !last.EndsBefore(lacking)) return last;
+
+        // This copy lacks a file that is not archived either, so a new range starts after the gap.
         ServerLog.Write($"the archive may lack the WAL from {last.To} to {lacking} until a former primary returns");
-        return new ArchivedRange(found.LastOrDefault(first), found.LastOrDefault(first), Refused: []);
+        var rangeStart = found.LastOrDefault(first);
+        return new ArchivedRange(rangeStart, rangeStart, Refused: []);
+
+        // The published range is usable only if it ends on an earlier timeline of this history. The first eight digits
+        // of a WAL file's name are its timeline.
+        bool EndsOnEarlierTimeline(ArchivedRange range) =>
+            history.Ends.SkipLast(1).Any(each => range.To[..8] == $"{each.Timeline:X8}");
 
         bool Has(string name)
         {
@@ -193,16 +213,17 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private void HandleUnmarkedSegments(TimelineHistory history, ulong segmentSize)
     {
         var earlier = ServerFiles.EntriesOf(paths.Wal).Where(each => IsEarlierAndNotDone(Path.GetFileName(each)));
-        var byNeed = earlier.ToLookup(
-            each => ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(each))
-                && ArchiveQueue.IsIntact(each),
-            each => Path.GetFileName(each));
-        _queue.Inherit(byNeed[true]);
-        _queue.MarkDone([.. byNeed[false], .. byNeed[true].Except(_queue.Ready)]);
+        var byNeed = earlier.ToLookup(NeedsArchiving, each => Path.GetFileName(each));
+        var needed = byNeed[true];
+        var unneeded = byNeed[false];
+        _queue.Inherit(needed);
+        _queue.MarkDone([.. unneeded, .. needed.Except(_queue.Ready)]);
 
         bool IsEarlierAndNotDone(string name) =>
             WalFolder.IsSegment(name) && WalText.Hex(name[..8]) < (ulong)history.End.Timeline && !_queue.IsDone(name);
 
+        bool NeedsArchiving(string file) =>
+            ArchivedRange.BelongsToHistory(history, segmentSize, Path.GetFileName(file)) && ArchiveQueue.IsIntact(file);
     }
 
     /// <summary>Advances the end of the range to the first file that is not archived yet.</summary>
@@ -212,10 +233,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private ArchivedRange Extend(ArchivedRange range, TimelineHistory history, WalPosition flushed, ulong segmentSize)
     {
         string[] refused = [.. range.Refused.Union(_doubts.Keys.Where(name => _doubts[name].Count >= Refusals))];
-        var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.Ready)
-            .Where(each => range.EndsBefore(each) && ArchivedRange.BelongsToHistory(history, segmentSize, each))
-            .Append(ArchivedRange.NameOf(flushed, segmentSize));
-        return range with { To = waiting.Order(StringComparer.Ordinal).First(), Refused = refused };
+        var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.Ready);
+        var waitingAfterRange = waiting
+            .Where(each => range.EndsBefore(each) && ArchivedRange.BelongsToHistory(history, segmentSize, each));
+        var currentSegment = ArchivedRange.NameOf(flushed, segmentSize);
+        var firstUnarchived = waitingAfterRange.Append(currentSegment).Order(StringComparer.Ordinal).First();
+        return range with { To = firstUnarchived, Refused = refused };
     }
 
     /// <summary>

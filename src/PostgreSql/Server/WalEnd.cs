@@ -9,16 +9,18 @@ namespace Ocf.PostgreSql;
 /// <param name="Target">The oldest target timeline with which recovery gets that far.</param>
 internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int Target)
 {
-    /// <param name="replayed">A position that the server has passed, which spares reading the WAL before it.</param>
-    /// <returns>Null if WAL is missing without which the data is not consistent.</returns>
+    /// <summary>Finds the end of the valid WAL, reading from the last checkpoint.</summary>
+    /// <param name="replayed">A position that the server has replayed. The WAL before it is not read.</param>
+    /// <returns>Null if WAL is missing that the data needs to become consistent.</returns>
     public static WalEnd? Find(ServerPaths paths, WalPosition replayed = default)
     {
-        for (var control = ControlFile.Read(paths); ;)
+        var control = ControlFile.Read(paths);
+        while (true)
         {
             var checkpoint = control.Checkpoint;
             var end = Read(paths, control, checkpoint.Lsn < replayed.Lsn ? replayed : checkpoint);
             var isEnough = end.Position.Lsn > checkpoint.Lsn && end.Position.Lsn >= control.ConsistentFrom;
-            // A restartpoint may have recycled the segments under the reader.
+            // A restartpoint may have recycled segments during the reading. If the checkpoint has moved, read again.
             control = ControlFile.Read(paths);
             if (control.Checkpoint == checkpoint) return isEnough ? end : null;
         }
@@ -37,7 +39,8 @@ internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int Target)
         {
             if (history.End.Timeline < best.Position.Timeline) break;
             using var reader = new WalReader(paths.Wal, control, history);
-            if (reader.ReadFrom(start) is var end && !end.Position.IsBehind(best.Position)) best = end;
+            var end = reader.ReadFrom(start);
+            if (!end.Position.IsBehind(best.Position)) best = end;
         }
 
         return best;

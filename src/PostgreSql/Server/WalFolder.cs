@@ -3,7 +3,11 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>The segments and history files in <c>pg_wal</c>.</summary>
+/// <summary>Lists and maintains the WAL segments and timeline history files in <c>pg_wal</c>.</summary>
+/// <remarks>
+/// A segment's name has 24 hexadecimal digits: 8 for the timeline and 16 for the position. A history file's name is the
+/// 8 digits of its timeline and <c>.history</c>.
+/// </remarks>
 internal sealed class WalFolder(string path)
 {
     public int NewestTimeline => Names("????????.history").Select(TimelineOf).DefaultIfEmpty(1).Max();
@@ -16,17 +20,24 @@ internal sealed class WalFolder(string path)
 
     public static string HistoryName(int timeline) => $"{timeline:X8}.history";
 
-    /// <summary>What follows the timeline in the name of the segment with that position.</summary>
+    /// <summary>Returns the last 16 digits of the name of the segment that contains the position.</summary>
     public static string SegmentOf(ulong lsn, ulong size) => $"{lsn >> 32:X8}{(lsn & uint.MaxValue) / size:X8}";
 
+    /// <summary>Reads the history of the position's timeline, and ends it at that position.</summary>
     public TimelineHistory HistoryUpTo(WalPosition end) =>
         WalText.HistoryOf(ServerFiles.Read(At(HistoryName(end.Timeline))), end);
 
     /// <summary>Returns the histories of all timelines that contain that position, newest first.</summary>
-    public IEnumerable<TimelineHistory> HistoriesThrough(WalPosition position) =>
-        Names("????????.history").Select(TimelineOf).Where(each => each > position.Timeline).OrderDescending()
-            .Append(position.Timeline).Select(each => HistoryUpTo(new(each, ulong.MaxValue)))
-            .Where(each => each.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn));
+    public IEnumerable<TimelineHistory> HistoriesThrough(WalPosition position)
+    {
+        var laterTimelines = Names("????????.history").Select(TimelineOf).Where(each => each > position.Timeline);
+        return laterTimelines.OrderDescending().Append(position.Timeline)
+            .Select(each => HistoryUpTo(new(each, ulong.MaxValue)))
+            .Where(ContainsPosition);
+
+        bool ContainsPosition(TimelineHistory history) =>
+            history.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn);
+    }
 
     /// <summary>
     /// Writes placeholder history files, so that a promotion picks the wanted timeline. A promotion uses the first
@@ -55,7 +66,9 @@ internal sealed class WalFolder(string path)
         }
     }
 
-    /// <summary>The files that have the WAL between two positions; null if some of it is gone.</summary>
+    /// <summary>
+    /// Returns the paths of all history files and of the segments between two positions; null if a segment is missing.
+    /// </summary>
     public string[]? FilesBetween(ulong from, ulong to, ulong segmentSize)
     {
         var files = Segments.ToLookup(name => name[8..]);

@@ -18,11 +18,16 @@ namespace Ocf.PostgreSql;
 internal sealed class WalReader(
     string folder, ControlFile control, TimelineHistory target, Action<ulong>? provide = null) : IDisposable
 {
-    // The header of a page: its flags, its own position, and the rest of a record that it continues.
-    private const int FlagsAt = 2, AddressAt = 8, RestAt = 16, PageHeader = 24, FirstPageHeader = 40;
+    // Byte offsets in a page header: the flags, the page's own position, and the remaining length of a record that
+    // continues from the previous page. Then the header's size, which is larger on the first page of a segment.
+    private const int FlagsAt = 2, AddressAt = 8, RestAt = 16;
+    private const int PageHeader = 24, FirstPageHeader = 40;
+
+    // The page flags XLP_FIRST_IS_CONTRECORD and XLP_FIRST_IS_OVERWRITE_CONTRECORD.
     private const int Continues = 1, Overwrites = 8;
 
-    // The header of a record: its length, the position of the one before, its kind, and its CRC-32C.
+    // Byte offsets in a record header, which starts with the record's length: the transaction id, the position of the
+    // previous record, the kind of record, the resource manager, and the CRC-32C.
     private const int TransactionAt = 4, PreviousAt = 8, KindAt = 16, ManagerAt = 17, ChecksumAt = 20;
     private const int RecordHeader = 24, SwitchKind = 0x40, Alignment = 8;
 
@@ -35,32 +40,46 @@ internal sealed class WalReader(
     private readonly byte[] _page = new byte[control.PageSize], _header = new byte[RecordHeader];
     private readonly ulong _segmentSize = control.SegmentSize;
     private (ulong Segment, int Timeline, SafeFileHandle Handle)? _file;
-    private ulong _pageAt, _reach;
+
+    /// <summary>The position of the page that is in <see cref="_page"/>; zero if there is none.</summary>
+    private ulong _pageAt;
+
+    /// <summary>How far the last attempt to read a record got, which gives the length of a torn record.</summary>
+    private ulong _reach;
+
+    /// <summary>The body of the last record; null unless <see cref="RecordsFrom"/> has been used.</summary>
     private ArrayBufferWriter<byte>? _body;
 
     private ulong PageSize => (ulong)_page.Length;
 
+    /// <summary>Reads records until one is invalid, and returns where the valid WAL ends.</summary>
     /// <param name="start">The last checkpoint, or the end of a record.</param>
     public WalEnd ReadFrom(WalPosition start)
     {
         var end = start;
         var last = (ulong?)null;
         var checkpoint = control.Checkpoint;
-        while (ReadRecord(end.Lsn) is { } record
-            && (last is null ? start == checkpoint || EndsAt(record.Previous, start.Lsn) : record.Previous == last))
+        while (ReadRecord(end.Lsn) is { } record)
         {
+            // Each record must point back to the one before it. The checkpoint's own back link is not checked.
+            var isLinked = last is null
+                ? start == checkpoint || EndsAt(record.Previous, start.Lsn)
+                : record.Previous == last;
+            if (!isLinked) break;
             end = new WalPosition(TimelineAt(record.Start), record.End);
             last = record.Start;
         }
         return new WalEnd(end, Math.Max(_reach, end.Lsn) - end.Lsn, target.End.Timeline);
     }
 
-    /// <summary>The records from the one that begins at that position, as long as each is valid.</summary>
+    /// <summary>Returns the records from that position on, as long as each is valid.</summary>
     public IEnumerable<WalRecord> RecordsFrom(ulong start)
     {
         _body ??= new ArrayBufferWriter<byte>();
-        for (ulong? last = null; ReadRecord(start) is { } record && (last ?? record.Previous) == record.Previous;)
+        ulong? last = null;
+        while (ReadRecord(start) is { } record)
         {
+            if (last is not null && record.Previous != last) yield break;
             yield return new WalRecord(
                 record.Start, new(TimelineAt(record.Start), record.End), BitConverter.ToUInt32(_header, TransactionAt),
                 _header[ManagerAt], _header[KindAt], _body.WrittenMemory);
@@ -87,13 +106,18 @@ internal sealed class WalReader(
     /// </summary>
     private bool EndsAt(ulong record, ulong end) => record < end && ReadRecord(record)?.End == end;
 
+    /// <summary>
+    /// Reads the record at a position, which may span pages, and verifies its checksum. Returns its start, its back
+    /// link, and where the next record may begin; null if there is no valid record.
+    /// </summary>
     private (ulong Start, ulong Previous, ulong End)? ReadRecord(ulong at)
     {
         _reach = at;
         _body?.ResetWrittenCount();
         if (!TryLoadPage(at) || _file?.Timeline < TimelineAt(at)) return null;
         if (at == _pageAt && HasFlag(Continues)) return null;
-        var start = at = Math.Max(at, FirstByte);
+        at = Math.Max(at, FirstByte);
+        var start = at;
         var length = BitConverter.ToUInt32(_page, (int)(at - _pageAt));
         var checksum = uint.MaxValue;
         if (length < RecordHeader) return null;
@@ -103,26 +127,33 @@ internal sealed class WalReader(
             {
                 _reach = at;
                 if (!TryLoadPage(at)) return null;
-                // After a crash the server has given up the record that it had not finished.
+                // After a crash the server abandoned its unfinished record, and wrote a new one on this page.
                 if (HasFlag(Overwrites)) return ReadRecord(at);
                 if (!HasFlag(Continues) || BitConverter.ToUInt32(_page, RestAt) != length - done) return null;
                 at = FirstByte;
             }
 
+            // Read to the end of the page, but not past the end of the record's header, or of the record.
+            var remaining = (done < RecordHeader ? RecordHeader : length) - done;
             var part = _page.AsSpan((int)(at - _pageAt));
-            part = part[..(int)Math.Min(part.Length, (done < RecordHeader ? RecordHeader : length) - done)];
+            part = part[..(int)Math.Min(part.Length, remaining)];
             if (done < RecordHeader) part.CopyTo(_header.AsSpan((int)done));
             else checksum = ReadBodyPart(checksum, part);
             done += part.Length;
             at += (ulong)part.Length;
         }
 
-        if (~Checksum(checksum, _header.AsSpan(0, ChecksumAt)) != BitConverter.ToUInt32(_header, ChecksumAt))
-            return null;
-        var unit = _header[ManagerAt] == 0 && (_header[KindAt] & 0xf0) == SwitchKind ? _segmentSize : Alignment;
-        return (start, BitConverter.ToUInt64(_header, PreviousAt), (at + unit - 1) / unit * unit);
+        // The checksum covers the body first, and then the header up to the checksum field.
+        var actualChecksum = ~Checksum(checksum, _header.AsSpan(0, ChecksumAt));
+        if (actualChecksum != BitConverter.ToUInt32(_header, ChecksumAt)) return null;
+        // After a segment switch record, the next record begins in the next segment.
+        var isSegmentSwitch = _header[ManagerAt] == WalRecord.XLogManager && (_header[KindAt] & 0xf0) == SwitchKind;
+        var unit = isSegmentSwitch ? _segmentSize : Alignment;
+        var alignedEnd = (at + unit - 1) / unit * unit;
+        return (start, BitConverter.ToUInt64(_header, PreviousAt), alignedEnd);
     }
 
+    /// <summary>Stores a part of the body if <see cref="WalRecord"/> can decode it, and updates the checksum.</summary>
     private uint ReadBodyPart(uint checksum, ReadOnlySpan<byte> part)
     {
         var isNeeded =
@@ -131,6 +162,7 @@ internal sealed class WalReader(
         return Checksum(checksum, part);
     }
 
+    /// <summary>The position of the first byte after the header of the current page.</summary>
     private ulong FirstByte => _pageAt + (ulong)(_pageAt % _segmentSize == 0 ? FirstPageHeader : PageHeader);
 
     private bool HasFlag(int flag) => (BitConverter.ToUInt16(_page, FlagsAt) & flag) != 0;

@@ -6,7 +6,7 @@ namespace Ocf.PostgreSql;
 /// <summary>A WAL record, with decoders for the contents that a restore needs to find its stopping point.</summary>
 /// <param name="End">Where the next record may begin, on the timeline of this one.</param>
 /// <param name="Manager">The id of its resource manager.</param>
-/// <param name="Info">The flags, whose upper half says what the record is to its resource manager.</param>
+/// <param name="Info">The flags. The upper four bits give the record's type within its resource manager.</param>
 /// <param name="Body">
 /// What follows the header, for the resource managers that matter here. The reader reuses this memory.
 /// </param>
@@ -15,12 +15,15 @@ internal readonly record struct WalRecord(
 {
     public const byte XLogManager = 0, TransactionManager = 1, TablespaceManager = 5;
 
+    // The record types of the three resource managers, as PostgreSQL's XLOG_* constants define them.
     private const int BackupEnd = 0x50, RestorePoint = 0x70;
     private const int Commit = 0x00, Prepare = 0x10, Abort = 0x20, CommitPrepared = 0x30, AbortPrepared = 0x40;
-    private const int PreparedAtOffset = 16;
     private const int CreateTablespace = 0x00;
 
-    /// <summary>PostgreSQL counts microseconds from the year 2000.</summary>
+    /// <summary>The offset of the timestamp in the data of a PREPARE record.</summary>
+    private const int PreparedAtOffset = 16;
+
+    /// <summary>The microseconds from 1970 to the year 2000, from which PostgreSQL counts its timestamps.</summary>
     private const long EpochMicroseconds = 946_684_800_000_000;
 
     public bool IsCommit => TransactionOperation is Commit or CommitPrepared;
@@ -29,7 +32,9 @@ internal readonly record struct WalRecord(
 
     public bool EndsPrepared => TransactionOperation is CommitPrepared or AbortPrepared;
 
-    /// <summary>The folder of the tablespace that this record creates, which follows its OID.</summary>
+    /// <summary>
+    /// The folder of the tablespace that this record creates; null for other records. In the data it follows the OID.
+    /// </summary>
     public string? CreatedTablespace => Manager == TablespaceManager && (Info & 0xf0) == CreateTablespace
         ? Encoding.UTF8.GetString(Data[sizeof(uint)..]).Split('\0')[0]
         : null;
@@ -47,11 +52,13 @@ internal readonly record struct WalRecord(
     /// <summary>If this record ends a base backup, the position at which that backup began; otherwise null.</summary>
     public ulong? EndedBackup => XLogOperation == BackupEnd ? BitConverter.ToUInt64(Data) : null;
 
+    /// <summary>The name of the restore point, which follows its timestamp; null for other records.</summary>
     public string? RestorePointName =>
         XLogOperation == RestorePoint ? Encoding.UTF8.GetString(Data[sizeof(long)..]).Split('\0')[0] : null;
 
     private int? XLogOperation => Manager == XLogManager ? Info & 0xf0 : null;
 
+    // For a transaction record, the highest bit of Info is a flag and not a part of the type.
     private int? TransactionOperation => Manager == TransactionManager ? Info & 0x70 : null;
 
     /// <summary>The main data. These records refer to no block, so it follows a few short headers.</summary>
@@ -59,11 +66,17 @@ internal readonly record struct WalRecord(
     {
         get
         {
+            // Each header starts with an id byte. The last header holds the data's length, in one or four bytes.
             const byte topLevelTransaction = 252, origin = 253, longData = 254;
             var body = Body.Span;
             while (body[0] is topLevelTransaction or origin)
-                body = body[(1 + (body[0] == origin ? sizeof(ushort) : sizeof(uint)))..];
-            return body[(1 + (body[0] == longData ? sizeof(uint) : sizeof(byte)))..];
+            {
+                var valueBytes = body[0] == origin ? sizeof(ushort) : sizeof(uint);
+                body = body[(1 + valueBytes)..];
+            }
+
+            var lengthBytes = body[0] == longData ? sizeof(uint) : sizeof(byte);
+            return body[(1 + lengthBytes)..];
         }
     }
 
@@ -84,8 +97,11 @@ internal readonly record struct WalRecord(
     {
         const uint hasDatabase = 1, hasSubtransactions = 2, hasRelations = 4, hasInvalidations = 8, hasStatistics = 256;
         var data = Data;
+        // The data starts with a timestamp and the flags. The ids of the database and its tablespace may follow.
         var flags = BitConverter.ToUInt32(data[sizeof(long)..]);
-        var at = (long)sizeof(long) + sizeof(uint) + ((flags & hasDatabase) != 0 ? 2 * sizeof(uint) : 0);
+        long at = sizeof(long) + sizeof(uint);
+        if ((flags & hasDatabase) != 0) at += 2 * sizeof(uint);
+        // Each list that is present is a four-byte count, followed by that many items.
         (uint Flag, int ItemBytes)[] lists =
         [
             (hasSubtransactions, 4), (hasRelations, 12), (hasStatistics, version >= 18 ? 16 : 12),

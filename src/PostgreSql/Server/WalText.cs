@@ -3,12 +3,17 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Reads positions and histories as PostgreSQL writes them.</summary>
+/// <summary>Parses and edits the text forms of WAL positions and timeline history files.</summary>
+/// <remarks>
+/// Each line of a history file describes a fork: a timeline, the position at which the history left it, and a reason,
+/// separated by tabs.
+/// </remarks>
 internal static class WalText
 {
     private const string RestoreReason = "restored by Ocf at ";
 
-    /// <param name="text">The history file of the last timeline. The first has none.</param>
+    /// <summary>Parses a history file.</summary>
+    /// <param name="text">The history file of the last timeline; empty for the first timeline, which has none.</param>
     /// <param name="end">Where the last timeline ends.</param>
     public static TimelineHistory HistoryOf(string text, WalPosition end)
     {
@@ -36,23 +41,29 @@ internal static class WalText
     }
 
     /// <summary>
-    /// Names a restore as the reason for the last fork. The files of all later timelines repeat that line.
+    /// Replaces the reason of the last fork with a note that a restore caused it. The history files of all later
+    /// timelines repeat that line.
     /// </summary>
     public static string WithRestoreAsReason(string text, DateTimeOffset time) =>
         $"{text[..text.LastIndexOf('\t')]}\t{RestoreReason}{time:O}\n";
 
-    /// <summary>The timelines that restores have left, and when, in microseconds since 1970.</summary>
+    /// <summary>
+    /// Returns each timeline that a restore has left, and the time of that restore in microseconds since 1970.
+    /// </summary>
     public static IEnumerable<(int Timeline, long Time)> RestoresIn(string text)
     {
         foreach (var line in text.Split('\n'))
-            if (ForkIn(line) is { } fork && line.Split(RestoreReason) is [_, var written]
-                && DateTimeOffset.TryParse(written, CultureInfo.InvariantCulture, out var time))
-                yield return (fork.Timeline, (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond);
+        {
+            if (ForkIn(line) is not { } fork || line.Split(RestoreReason) is not [_, var written]) continue;
+            if (!DateTimeOffset.TryParse(written, CultureInfo.InvariantCulture, out var time)) continue;
+            yield return (fork.Timeline, (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond);
+        }
     }
 
-    /// <summary>Reads a position such as <c>16/B374D848</c>. NULL is zero.</summary>
+    /// <summary>Parses a position such as <c>16/B374D848</c>. Returns zero for other text, such as SQL NULL.</summary>
     public static ulong LsnOf(string text) => text.Split('/') is [var high, var low] ? Hex(high) << 32 | Hex(low) : 0;
 
+    /// <summary>Parses a hexadecimal number; returns zero for other text.</summary>
     public static ulong Hex(string digits) =>
         ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
 

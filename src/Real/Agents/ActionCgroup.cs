@@ -9,6 +9,8 @@ namespace Ocf.Real;
 /// The control group of one agent action, nested in that of its resource (paper 4.4.1). A monitor's timeout thus kills
 /// everything that the monitor started and leaves the service alone, while a stop kills both.
 /// </summary>
+/// <param name="OfResource">The control group of the resource instance.</param>
+/// <param name="OfAction">The control group of this action, a child of the resource's.</param>
 internal sealed record ActionCgroup(Cgroup OfResource, Cgroup OfAction)
 {
     /// <summary>

@@ -13,20 +13,26 @@ internal static class AdvisedTimeouts
     /// </summary>
     private static readonly TimeSpan MinServiceTimeout = TimeSpan.FromSeconds(100);
 
-    /// <summary>The options that a new resource needs raised above their defaults, with their values.</summary>
+    /// <summary>
+    /// Returns the timeout options for which the agent advises more than the default, with the advised values.
+    /// </summary>
     public static IEnumerable<(string Option, TimeSpan Timeout)> ForNewResource(AgentName name, AgentDescription agent)
     {
         var defaults = ResourceOptions.DefaultsOf(name.ToString());
         foreach (var option in ResourceOptions.Operations.Options)
         {
-            if (option.Type is not DurationType type || type.TimeoutOf.Max(agent.TimeoutOf) is not { } advised)
-                continue;
+            if (option.Type is not DurationType type) continue;
+            // One option may limit several actions, so use the longest timeout that is advised for any of them.
+            if (type.TimeoutOf.Max(agent.TimeoutOf) is not { } advised) continue;
             if (name.IsService && advised < MinServiceTimeout) advised = MinServiceTimeout;
             if (advised > (TimeSpan)option.Get(defaults)) yield return (option.Name, advised);
         }
     }
 
-    /// <summary>The timeout that the agent asks for a stop, if the resource allows less; else null.</summary>
+    /// <summary>
+    /// Returns the stop timeout that the agent advises, if the resource's is shorter; otherwise null. For a promotable
+    /// resource the advised demote timeout counts too.
+    /// </summary>
     public static TimeSpan? UnmetForStop(Resource resource, AgentDescription agent)
     {
         TimeSpan?[] advised = [agent.TimeoutOf("stop"), resource.IsPromotable ? agent.TimeoutOf("demote") : null];

@@ -1,8 +1,8 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// Runs resource agents without a cluster, in exactly the environment that a node gives them: by the same code, with
-/// the same commands.
+/// Runs resource agents without a cluster, for example to describe or test them. It uses the same code and the same
+/// helper commands as a node, so an agent gets exactly the environment that a node would give it.
 /// </summary>
 public sealed class AgentBench : IDisposable
 {
@@ -14,7 +14,8 @@ public sealed class AgentBench : IDisposable
     private readonly ChildRunner _children;
     private readonly AgentHost _host;
 
-    /// <param name="root">The installation's directory of agents (OCF_ROOT); null for the usual one.</param>
+    /// <summary>Creates a bench with a temporary folder of its own.</summary>
+    /// <param name="root">The installation's directory of agents (OCF_ROOT); null for the default.</param>
     public AgentBench(string? root = null)
         : this(root, TimeProvider.System)
     {
@@ -24,6 +25,7 @@ public sealed class AgentBench : IDisposable
     {
         _root = root is null ? AgentHost.StandardRoot : Path.GetFullPath(root);
         _children = new ChildRunner(Environment.ProcessId == 1, new ChildNotes(_home)) { Time = time };
+        // The helper commands read the cluster's state from this file: one online node that has quorum.
         var cib = Path.Combine(_home, "cib.xml");
         File.WriteAllText(cib, $"""
             <cib have-quorum="1" dc-uuid="1">
@@ -48,7 +50,7 @@ public sealed class AgentBench : IDisposable
         var folder = new DirectoryInfo(Path.Combine(_root, "resource.d"));
         try
         {
-            // Unlike Exists, this tells a folder that is missing from one that the user may not see.
+            // Unlike Exists, this distinguishes a missing folder from one that the user may not access.
             if (!File.GetAttributes(folder.FullName).HasFlag(FileAttributes.Directory)) return [];
         }
         catch (IOException missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
@@ -70,14 +72,15 @@ public sealed class AgentBench : IDisposable
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) => _host.WhyNotRunnable(agent);
 
+    /// <summary>Runs one action of an agent, and returns its result.</summary>
     public Task<AgentRun> RunAsync(AgentInvocation call) => _host.RunAsync(call);
 
     /// <summary>Asks an agent for its meta-data.</summary>
-    /// <param name="timeout">How long that may take; null for the usual time.</param>
+    /// <param name="timeout">The time limit; null for <see cref="UsualTimeout"/>.</param>
     public Task<DescribedAgent> DescribeAsync(AgentName agent, TimeSpan? timeout = null) =>
         _host.DescribeAsync(agent, timeout ?? AgentHost.DefaultTimeout);
 
-    /// <summary>Ends every agent that still runs.</summary>
+    /// <summary>Kills every agent that is still running, and deletes the temporary folder.</summary>
     public void Dispose()
     {
         _children.Dispose();

@@ -13,7 +13,9 @@ internal sealed class AgentCommands
     /// <summary>The shell script that runs services of systemd and init scripts as if they were OCF agents.</summary>
     public const string ServiceAgent = "service-agent";
 
-    /// <summary>Pacemaker's tools. Those without a stand-in are linked too, so that their calls are reported.</summary>
+    /// <summary>
+    /// Pacemaker's tools. Those that Ocf does not emulate are linked too, so that their calls are reported.
+    /// </summary>
     public static readonly string[] Tools =
     [
         "attrd_updater", "cibadmin", "crm_attribute", "crm_diff", "crm_failcount", "crm_master", "crm_mon", "crm_node",
@@ -21,7 +23,7 @@ internal sealed class AgentCommands
         "stonith_admin",
     ];
 
-    /// <summary>The names under which <see cref="Program"/> acts as a stand-in.</summary>
+    /// <summary>The command names that <see cref="Program"/> emulates when it is started under them.</summary>
     public static readonly string[] Names = [.. Tools, "pacemakerd", "ha_logger", DlmLaunch.Helper];
 
     /// <param name="home">A folder that only this node uses. Nothing in it is executed, except through links.</param>
@@ -35,22 +37,28 @@ internal sealed class AgentCommands
         foreach (var name in Names) Link(Path.Combine(Folder, name), Program);
         Install(ServiceAgent);
         LinkSystemPrograms();
-        // The commands of release 0.1.0 would wait for ever for an answer of this node.
+        // Release 0.1.0 kept its commands in "bin". They would wait forever for an answer from this node.
         if (Directory.Exists(Path.Combine(home, "bin"))) Directory.Delete(Path.Combine(home, "bin"), recursive: true);
     }
 
-    /// <summary>The path of the <c>ocf</c> executable. The native executable may have any name.</summary>
-    public static string Program =>
-        !RuntimeFeature.IsDynamicCodeSupported && Assembly.GetEntryAssembly()?.GetName().Name == "ocf"
-        && Environment.ProcessPath is { } own
-            ? own
-            : Path.Combine(AppContext.BaseDirectory, "ocf");
+    /// <summary>The path of the <c>ocf</c> executable.</summary>
+    public static string Program
+    {
+        get
+        {
+            // The native (ahead-of-time) executable may have been renamed, so use the path of this process.
+            var isNativeOcf =
+                !RuntimeFeature.IsDynamicCodeSupported && Assembly.GetEntryAssembly()?.GetName().Name == "ocf";
+            if (isNativeOcf && Environment.ProcessPath is { } own) return own;
+            return Path.Combine(AppContext.BaseDirectory, "ocf");
+        }
+    }
 
     public string Home { get; }
 
     /// <summary>
-    /// The folder of the commands. It differs from that of release 0.1.0, which would keep these links after a
-    /// downgrade.
+    /// The folder of the commands. It is not the folder that release 0.1.0 used, because after a downgrade that release
+    /// would keep these links.
     /// </summary>
     public string Folder => Path.Combine(Home, "sbin");
 
@@ -78,6 +86,7 @@ internal sealed class AgentCommands
         File.Move(next.FullName, path, overwrite: true);
     }
 
+    /// <summary>Returns the stored id if it dates from this boot of the machine, or else stores a new one.</summary>
     private string NoteBoot()
     {
         var machine = BootId.Read();
@@ -101,16 +110,18 @@ internal sealed class AgentCommands
     }
 
     /// <summary>
-    /// Links the programs of <c>/usr/sbin</c> into the folder. Agents use the folder in place of that one, and so look
-    /// for the system's programs here too.
+    /// Links the programs of <c>/usr/sbin</c> into the command folder. Agents get that folder as their
+    /// <c>HA_SBIN_DIR</c>, and so look for the system's programs there too.
     /// </summary>
     private void LinkSystemPrograms()
     {
         const string programs = "/usr/sbin";
         if (!Directory.Exists(programs)) return;
         foreach (var path in Directory.EnumerateFiles(programs))
-            if (Path.GetFileName(path) is var name && !Names.Contains(name))
-                Link(Path.Combine(Folder, name), path);
+        {
+            var name = Path.GetFileName(path);
+            if (!Names.Contains(name)) Link(Path.Combine(Folder, name), path);
+        }
     }
 
     private static void Keep(string path, byte[] content)

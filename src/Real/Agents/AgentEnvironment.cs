@@ -17,6 +17,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     /// <summary>The version of Pacemaker's features that agents may count on.</summary>
     private const string FeatureSet = "3.16.2";
 
+    /// <summary>Returns the environment of one action, as <c>NAME=value</c> entries.</summary>
     public List<string> For(AgentInvocation call)
     {
         List<string> environment =
@@ -50,7 +51,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         return environment;
     }
 
-    /// <summary>The environment with these variables added, or put in the place of those with the same name.</summary>
+    /// <summary>Returns the environment with these variables added. Each replaces any entry of the same name.</summary>
     public static List<string> Override(
         IEnumerable<string> environment, IReadOnlyList<KeyValuePair<string, string>> variables) =>
     [
@@ -59,6 +60,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         .. variables.Select(each => $"{each.Key}={each.Value}"),
     ];
 
+    /// <summary>Returns the meta attributes, which the agent gets as <c>OCF_RESKEY_CRM_meta_*</c> variables.</summary>
     private IEnumerable<(string Key, string Value)> MetaOf(AgentInvocation call)
     {
         yield return ("name", call.Action);
@@ -103,6 +105,12 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         }
 
         if (call.Notification is not { } notification) yield break;
+        foreach (var attribute in GetNotifyAttributes(call, notification)) yield return attribute;
+    }
+
+    private static IEnumerable<(string Key, string Value)> GetNotifyAttributes(
+        AgentInvocation call, AgentNotification notification)
+    {
         if (call.Action == "notify")
         {
             yield return ("notify_type", notification.IsBefore ? "pre" : "post");
@@ -124,20 +132,25 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     private static IEnumerable<(string Key, string Value)> RolesOf(int promotedMax, int promotedNodeMax)
     {
         yield return ("promotable", promotedMax > 0 ? "true" : "false");
+        if (promotedMax <= 0) yield break;
         // Agents read the old names, the new ones, or both.
-        foreach (var word in promotedMax > 0 ? ["promoted", "master"] : Array.Empty<string>())
+        foreach (var word in (string[])["promoted", "master"])
         {
             yield return ($"{word}_max", Number(promotedMax));
             yield return ($"{word}_node_max", Number(promotedNodeMax));
         }
     }
 
-    /// <summary>The instances that a notification lists under each of its names.</summary>
+    /// <summary>Groups a notification's instances into the lists that agents expect, such as "active".</summary>
     private static IEnumerable<(string Name, NotifiedInstance[] Instances)> Parts(AgentNotification notification)
     {
         foreach (var operation in (string[])["start", "stop", "promote", "demote"])
-            yield return (operation, [.. notification.Instances.Where(each =>
-                each.Planned.Contains(operation) || (each.IsSubject && operation == notification.Operation))]);
+        {
+            var affected = notification.Instances.Where(
+                each => each.Planned.Contains(operation) || (each.IsSubject && operation == notification.Operation));
+            yield return (operation, [.. affected]);
+        }
+
         yield return ("active", [.. notification.Instances.Where(each => each.IsActive)]);
         yield return ("inactive", [.. notification.Instances.Where(each => !each.IsActive)]);
         NotifiedInstance[] promoted = [.. notification.Instances.Where(each => each.IsPromoted)];

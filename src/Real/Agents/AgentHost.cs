@@ -31,7 +31,10 @@ internal sealed class AgentHost(
 
     private const string Missing = "is not installed";
 
-    // A shell runs an empty file without complaint, and every action of such an agent would succeed.
+    /// <summary>
+    /// A shell snippet that checks the agent's file, given as <c>$1</c>, before the agent runs. It also rejects an
+    /// empty file, because a shell runs that without complaint, and every action of such an agent would succeed.
+    /// </summary>
     private const string CheckFile = $$"""
         [ -e "$1" ] || [ ! -h "$1" ] || { echo "$0: $1 is a link to nothing" >&2; exit 1; }
         [ -f "$1" ] || { echo "$0: $1 {{Missing}}" >&2; exit 1; }
@@ -42,7 +45,10 @@ internal sealed class AgentHost(
     private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket, cib);
     private readonly ParameterFiles _files = new();
 
-    // A unit that is a resource has its own state in the cluster, so it does not count as a part of another unit.
+    /// <summary>
+    /// The names of the services that are resources, separated by spaces, for the service agent. A unit that is a
+    /// resource has its own state in the cluster, so it does not count as a part of another unit.
+    /// </summary>
     private string _serviceResources = "";
 
     /// <summary>The cluster's <c>agent-environment</c>. A change applies from the next action on.</summary>
@@ -65,18 +71,26 @@ internal sealed class AgentHost(
 
     public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, instance: "")?.OfResource.TryRemove() == true;
 
-    private string PathOf(AgentName agent) =>
-        agent.IsBuiltIn ? AgentCommands.Program
-        : agent.IsService ? Path.Combine(commands.Folder, AgentCommands.ServiceAgent)
-        : agent.PathUnder(root);
+    private string PathOf(AgentName agent)
+    {
+        if (agent.IsBuiltIn) return AgentCommands.Program;
+        if (agent.IsService) return Path.Combine(commands.Folder, AgentCommands.ServiceAgent);
+        return agent.PathUnder(root);
+    }
 
+    /// <summary>Resolves the parameters that come from files, and runs one action of an agent.</summary>
     /// <param name="done">Called once, on another thread.</param>
     public void Run(AgentInvocation call, Action<AgentRun> done) => _files.Resolve(call.Parameters, parameters =>
     {
-        // "Not installed" makes a probe report that nothing runs, so it is returned only if the agent is really
-        // missing.
-        if (parameters.Fault is not { } why) Begin(call with { Parameters = parameters.All }, parameters, done);
-        else if (File.Exists(PathOf(call.Agent)))
+        if (parameters.Fault is not { } why)
+        {
+            Begin(call with { Parameters = parameters.All }, parameters, done);
+            return;
+        }
+
+        // A parameter could not be resolved. "Not installed" makes a probe report that nothing runs, so it is returned
+        // only if the agent is really missing.
+        if (File.Exists(PathOf(call.Agent)))
             done(new(AgentOutcome.CouldNotRun, ExitCode: 0, why, Output: "", TimeSpan.Zero));
         else done(NotInstalled(PathOf(call.Agent)));
     });
@@ -105,9 +119,12 @@ internal sealed class AgentHost(
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
         var asked = Stopwatch.GetTimestamp();
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
-        children.Run(Prologue.Before(Confinement.Of(spec, call.Process, group?.OfAction), CheckFile, path), result =>
+        var confined = Confinement.Of(spec, call.Process, group?.OfAction);
+        children.Run(Prologue.Before(confined, CheckFile, path), result =>
         {
-            var run = result.End == ChildEnd.NotStarted && result.Error.EndsWith(Missing, StringComparison.Ordinal)
+            var isMissing =
+                result.End == ChildEnd.NotStarted && result.Error.EndsWith(Missing, StringComparison.Ordinal);
+            var run = isMissing
                 ? NotInstalled(path)
                 : AgentRun.Of(call, parameters.Redact(result), Stopwatch.GetElapsedTime(asked));
             if (group is null) done(run);

@@ -5,7 +5,7 @@ namespace Ocf.Real;
 /// <summary>
 /// Describes one execution of a resource agent: the action, and everything that is passed to the agent.
 /// </summary>
-/// <param name="Instance">The resource, as the agent knows it.</param>
+/// <param name="Instance">The name of the resource instance (<c>OCF_RESOURCE_INSTANCE</c>).</param>
 /// <param name="Action">The only argument of the agent.</param>
 /// <param name="Timeout">The timeout of the action, which is also passed to the agent.</param>
 public sealed record AgentInvocation(AgentName Agent, string Instance, string Action, TimeSpan Timeout)
@@ -23,7 +23,7 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>The role for which a monitor is configured. The default stands for any role.</summary>
     internal MonitorRole Role { get; init; }
 
-    /// <summary>The clone that the resource is an instance of; null if it is none.</summary>
+    /// <summary>The options of the clone that the resource is an instance of; null if it is not in a clone.</summary>
     public CloneOptions? InClone { get; init; }
 
     /// <summary>The instance of a globally unique clone or a bundle; null for other resources.</summary>
@@ -32,7 +32,7 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>The notification data, for a notify action and for the action that it announced.</summary>
     public AgentNotification? Notification { get; init; }
 
-    /// <summary>The name of the node at the other end of a live migration; null if it is none.</summary>
+    /// <summary>The name of the node at the other end of a live migration; null for other actions.</summary>
     public string? OtherNode { get; init; }
 
     /// <summary>For the built-in agent: <c>NUMBER,NAME,ADDRESS,...</c> of each node that is not remote.</summary>

@@ -3,8 +3,8 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// An agent as the configuration names it, and the program that it stands for: <c>ocf:PROVIDER:TYPE</c>, or a service
-/// of the system as <c>systemd:NAME</c>, <c>lsb:NAME</c>, or <c>service:NAME</c> for whichever of these the system has.
+/// The name of a resource agent in the configuration. An OCF agent is <c>ocf:PROVIDER:TYPE</c>. A system service is
+/// <c>systemd:NAME</c>, <c>lsb:NAME</c>, or <c>service:NAME</c> for whichever of these two the system has.
 /// </summary>
 /// <param name="Provider">The OCF provider, or the class of a service.</param>
 public sealed record AgentName(string Provider, string Type, bool IsService = false)

@@ -6,8 +6,9 @@ namespace Ocf.Real;
 
 /// <summary>The result of one execution of a resource agent.</summary>
 /// <param name="ExitCode">The agent's exit code, when it exited.</param>
-/// <param name="Reason">What the agent said about a failure, or what kept it from running.</param>
+/// <param name="Reason">The reason that the agent gave for a failure, or why it could not run.</param>
 /// <param name="Output">The end of its standard output.</param>
+/// <param name="Took">The duration of the run.</param>
 public sealed record AgentRun(
     AgentOutcome Outcome, int ExitCode, string Reason, string Output, TimeSpan Took)
 {
@@ -25,14 +26,19 @@ public sealed record AgentRun(
     /// <summary>
     /// The end of both outputs, kept as evidence. Standard error comes last, so it is the last to be cut off.
     /// </summary>
-    internal string Tail =>
-        $"{Output.TrimEnd()}\n{Error}".Trim() is var both && both.Length > TraceEntry.MaxLength
-            ? both[^TraceEntry.MaxLength..]
-            : both;
+    internal string Tail
+    {
+        get
+        {
+            var both = $"{Output.TrimEnd()}\n{Error}".Trim();
+            return both.Length > TraceEntry.MaxLength ? both[^TraceEntry.MaxLength..] : both;
+        }
+    }
 
     /// <summary>
-    /// The reason for a status. Many agents declare none, and only log an error. So after a failure this falls back to
-    /// the last line of standard error that is marked as an error, or else to the last line.
+    /// The reason to show in the cluster's status. Many agents declare none, and only log an error. So after a failure
+    /// this falls back to the last line of standard error that is marked as an error, or else to the last line that is
+    /// not an informational or debug message.
     /// </summary>
     internal string Explanation
     {
@@ -48,6 +54,7 @@ public sealed record AgentRun(
         }
     }
 
+    /// <summary>Returns whether the agent exited by itself with one of these exit codes.</summary>
     public bool HasExited(params ReadOnlySpan<int> codes) =>
         Outcome == AgentOutcome.Exited && codes.Contains(ExitCode);
 
@@ -79,7 +86,9 @@ public sealed record AgentRun(
         return new AgentRun(outcome, code, reason, result.Output, took) { Error = result.Error };
     }
 
-    /// <summary>The last reason that the agent gave: earlier ones come from checks that it made on the way.</summary>
+    /// <summary>
+    /// Returns the last reason that the agent printed, or an empty string. Earlier ones come from intermediate checks.
+    /// </summary>
     private static string ReasonIn(string error)
     {
         var at = error.LastIndexOf(ReasonPrefix, StringComparison.Ordinal);

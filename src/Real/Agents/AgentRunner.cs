@@ -6,8 +6,10 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// Runs the agents of the configured resources, as the components of the node ask for it (paper 4.4.1).
+/// Runs resource agents on behalf of the node's components, and checks the configured agents and their parameters
+/// (paper 4.4.1).
 /// </summary>
+/// <param name="answer">Delivers an agent's reply to the component that made the call.</param>
 internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost host, AgentRunner.Answer answer)
     : IAgentRunner
 {
@@ -16,6 +18,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// <summary>The name of the action that applies changed parameters, in agents older than RA API 1.1.</summary>
     private const string OldReload = "reload";
 
+    /// <summary>The exit code <c>OCF_ERR_UNIMPLEMENTED</c>.</summary>
     private const int Unimplemented = 3;
 
     /// <summary>Called when an agent's result shows whether its instance is promoted.</summary>
@@ -33,7 +36,10 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         Processes?.ApplyConfiguration(next);
     }
 
-    /// <summary>Returns a message for each configured agent that is missing, or that this node may not run.</summary>
+    /// <summary>
+    /// Returns a message for each configured agent that is missing or that this node may not run, and one if the
+    /// control groups that the configuration asks for cannot be created.
+    /// </summary>
     public IEnumerable<string> Missing()
     {
         if (configuration.Resources.Any(resource => resource.Process.HasCgroup) && !host.CanMakeCgroups())
@@ -52,7 +58,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// missing. A misspelt parameter is better found now than during the failover that needs it.
     /// </summary>
     /// <param name="doubt">Receives warnings about things that may still work.</param>
-    /// <param name="described">Gets each resource with the description of its agent, for further checks.</param>
+    /// <param name="described">Called with each resource and its agent's description, for further checks.</param>
     public async Task<IReadOnlyList<string>> FindWrongParametersAsync(
         Action<string> doubt, Action<Resource, AgentDescription>? described = null)
     {
@@ -80,6 +86,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
         return faults;
 
+        // Returns the names and values of each group of unique parameters, if the resource sets any of them.
         static IEnumerable<(string Names, string Values)> UniqueValuesOf(AgentDescription agent, Resource resource) =>
             from names in ParameterCheck.UniqueGroupsOf(agent)
             let given = names.Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
@@ -95,8 +102,11 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     {
         var found = new List<string>();
         foreach (var now in configuration.Resources)
-            if (next.FindResource(now.Id) is >= 0 and var index && await CanReloadAsync(now, next.Resources[index]))
-                found.Add(now.Id);
+        {
+            var index = next.FindResource(now.Id);
+            if (index >= 0 && await CanReloadAsync(now, next.Resources[index])) found.Add(now.Id);
+        }
+
         return found;
     }
 
@@ -106,23 +116,27 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         else Run(component, call);
     }
 
+    /// <summary>Runs a reload if the agent can apply the change, and otherwise answers "not implemented".</summary>
     private async Task ReloadAsync(int component, AgentCall call, Resource previous)
     {
         if (await Task.Run(() => CanReloadAsync(previous, call.Definition))) Run(component, call);
         else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: ""));
     }
 
-    private async Task<bool> CanReloadAsync(Resource now, Resource next) =>
-        !now.HasSameDefinition(next) && AgentName.TryParse(now.Agent) is { } name
-        && (await host.DescribeAsync(name, AgentHost.DefaultTimeout)).Description is { } agent
-        && CanReload(agent, now, next);
+    private async Task<bool> CanReloadAsync(Resource now, Resource next)
+    {
+        if (now.HasSameDefinition(next) || AgentName.TryParse(now.Agent) is not { } name) return false;
+        var described = await host.DescribeAsync(name, AgentHost.DefaultTimeout);
+        return described.Description is { } agent && CanReload(agent, now, next);
+    }
 
     /// <summary>Whether the agent can apply all changed parameters while the resource runs.</summary>
     public static bool CanReload(AgentDescription agent, Resource now, Resource next)
     {
         string[] changed = [.. NamesOf(now, next).Union(NamesOf(next, now))];
-        return changed.Length > 0 && next.HasSameAgent(now)
-            && (agent.Offers(AgentAction.Reload.Word()) || agent.Offers(OldReload))
+        if (changed.Length == 0 || !next.HasSameAgent(now)) return false;
+        var offersReload = agent.Offers(AgentAction.Reload.Word()) || agent.Offers(OldReload);
+        return offersReload
             && changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable));
 
         static IEnumerable<string> NamesOf(Resource one, Resource other) =>
@@ -157,6 +171,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
         void OnEnded(AgentRun run)
         {
+            // An older agent knows the reload action only by its old name, so try that.
             if (run.HasExited(Unimplemented) && invocation.Action == AgentAction.Reload.Word())
             {
                 invocation = invocation with { Action = OldReload };
@@ -177,6 +192,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     private AgentNotification Describe(PeerNews update, Resource resource)
     {
+        // Without a transition, nothing is planned beyond the announced action.
         var whole = update.Transition
             ?? new(update.Active, update.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(

@@ -1,8 +1,9 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// Makes the agent of <c>dlm_controld</c> start it on Ocf's libraries (paper 4.8.2). The daemon inherits the agent's
-/// PATH, and so finds Ocf's <see cref="Helper"/> in place of Pacemaker's.
+/// Wraps the agent of <c>dlm_controld</c> in a shell prologue, so that the daemon uses Ocf's replacements for
+/// Corosync's libraries (paper 4.8.2). The daemon inherits the agent's PATH, and so finds Ocf's <see cref="Helper"/> in
+/// place of Pacemaker's.
 /// </summary>
 internal static class DlmLaunch
 {
@@ -12,7 +13,8 @@ internal static class DlmLaunch
     /// <summary>With this argument the helper checks whether the daemon may start.</summary>
     public const string Check = "--check";
 
-    // Debian starts a daemon on Corosync at boot, and the agent would adopt it.
+    // Fails if a dlm_controld already runs on Corosync's own libraries. Debian starts such a daemon at boot, and the
+    // agent would adopt it.
     private const string RejectForeign = """
         for pid in $(pidof dlm_controld); do
             grep -s /libcpg "/proc/$pid/maps" | grep -qv /ocf/corosync/ || continue
@@ -21,8 +23,9 @@ internal static class DlmLaunch
         done
         """;
 
-    // The last options win, also over a dlm.conf that is reloaded later. Ocf does the startup fencing itself, where the
-    // daemon would fence each member in standby.
+    // Finds Ocf's libraries (first in the folder $1), and appends the daemon's options. The last options win, also over
+    // a dlm.conf that is reloaded later. "-s 0" turns off the daemon's startup fencing: Ocf does that itself, and the
+    // daemon would fence each member that is in standby.
     private const string Prepare = $$"""
         for libraries in "$1" /usr/local/lib /usr/lib /usr/lib64 ''; do
             [ ! -e "$libraries/ocf/corosync/libcpg.so.4" ] || break

@@ -7,8 +7,9 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// Asks the agents of this node about the parameters of a change: <c>meta-data</c>, then <c>validate-all</c>. An agent
-/// that this node lacks raises no objection, because the resource may be meant for other nodes.
+/// Validates the resource parameters of a configuration change with this node's agents: first against
+/// <c>meta-data</c>, then with <c>validate-all</c>. An agent that this node lacks is skipped, because the resource may
+/// be meant for other nodes.
 /// </summary>
 internal sealed class ParameterValidator(AgentHost host)
 {
@@ -21,6 +22,8 @@ internal sealed class ParameterValidator(AgentHost host)
     private const int MaxValidated = 64;
 
     private const int AtOnce = 8;
+
+    // The exit codes OCF_ERR_ARGS and OCF_ERR_CONFIGURED.
     private const int InvalidArguments = 2;
     private const int NotConfigured = 6;
 
@@ -35,7 +38,8 @@ internal sealed class ParameterValidator(AgentHost host)
             if ((await host.DescribeAsync(name, AgentHost.DefaultTimeout)).Description is not { } agent) continue;
             foreach (var (now, next) in users)
             {
-                string[] found = [.. NewFaults(agent, now?.Agent == next.Agent ? now : null, next)];
+                var sameAgentDefinition = now?.Agent == next.Agent ? now : null;
+                string[] found = [.. NewFaults(agent, sameAgentDefinition, next)];
                 errors.AddRange(found.Select(fault => $"{next.Id}: {fault}; see: ocf agent info {name}"));
                 if (now is not null && AgentRunner.CanReload(agent, now, next)) reloadable.Add(next.Id);
                 if (found.Length == 0 && agent.Offers(Action)) calls.Add(InvocationOf(name, next));
@@ -43,9 +47,13 @@ internal sealed class ParameterValidator(AgentHost host)
         }
 
         foreach (var some in calls.Take(MaxValidated).Chunk(AtOnce))
-            foreach (var (call, run) in some.Zip(await Task.WhenAll(some.Select(host.RunAsync))))
-                // Other failures are about this node, such as a volume that is mounted elsewhere.
+        {
+            var runs = await Task.WhenAll(some.Select(host.RunAsync));
+            // Only a rejection counts. Other failures are about this node, such as a volume that is mounted elsewhere.
+            foreach (var (call, run) in some.Zip(runs))
                 if (IsRejection(run)) errors.Add($"{call.Instance}: its agent rejects the parameters: {run}");
+        }
+
         return new ChangeInspected(inspect.Id, errors, NodeSet.Empty) { Reloadable = reloadable };
     }
 
@@ -61,8 +69,10 @@ internal sealed class ParameterValidator(AgentHost host)
     {
         foreach (var (old, database) in ChangeRules.Redefined(now, next))
         {
-            if (old is not { IsDatabase: true } || AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name
-                || !DatabaseSettings.Of(database).Admits(now.NameOf(self)) || !await runs(old)) continue;
+            if (old is not { IsDatabase: true }) continue;
+            if (AgentName.TryParse(database.Agent) is not { IsBuiltIn: true } name) continue;
+            var runsHere = DatabaseSettings.Of(database).Admits(now.NameOf(self)) && await runs(old);
+            if (!runsHere) continue;
             var nodes = AgentEnvironment.DescribeNodes(next);
             var run = await host.RunAsync(InvocationOf(name, database) with { Nodes = nodes });
             if (IsRejection(run) || run.HasExited(AgentVerdict.NotInstalled))

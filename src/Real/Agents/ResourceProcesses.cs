@@ -5,14 +5,17 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// Watches the process, control group, port and file of each resource that names them, while its agent says that it
-/// runs.
+/// Detects the failure of a running resource between two monitors. A resource may name a PID file, a control group, a
+/// port or a file. Each is watched for as long as the agent reports the resource as running.
 /// </summary>
+/// <param name="report">Called when a watched object disappears.</param>
 internal sealed class ResourceProcesses(ClusterConfiguration configuration, Action<ResourceProcessEnded> report)
     : IDisposable
 {
+    /// <summary>The watches, each with the id of the last agent call that found the resource running.</summary>
     private readonly Dictionary<(string Resource, Sign Sign), (PassiveWatch Watch, long Call)> _watched = [];
 
+    /// <summary>Starts, keeps or ends a resource's watches, according to the result of an agent's action.</summary>
     public void OnAgentEnded(AgentCall call, AgentReply reply)
     {
         foreach (var (sign, create) in WatchesOf(call.Definition.Watch))
@@ -21,7 +24,7 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 var key = (call.Definition.Id, sign);
                 if (!IsConfigured(key)) continue;
                 var watch = _watched.TryGetValue(key, out var known) ? known.Watch : null;
-                // Every other action may have replaced the process.
+                // Any action other than a monitor may have replaced the process.
                 if (call.Action != AgentAction.Monitor) watch?.Dispose();
                 if (!AgentVerdict.LeavesRunning(call.Action, reply)) continue;
                 if (watch is not { IsOver: false }) watch = create().Begin(() => OnEnded(key));
@@ -62,9 +65,11 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
             yield return (new("its file has vanished", watch.File), () => PresenceWatch.OfFile(watch.File));
     }
 
-    private bool IsConfigured((string Resource, Sign Sign) key) =>
-        configuration.FindResource(key.Resource) is >= 0 and var index
-        && WatchesOf(configuration.Resources[index].Watch).Any(each => each.Sign == key.Sign);
+    private bool IsConfigured((string Resource, Sign Sign) key)
+    {
+        var index = configuration.FindResource(key.Resource);
+        return index >= 0 && WatchesOf(configuration.Resources[index].Watch).Any(each => each.Sign == key.Sign);
+    }
 
     private void OnEnded((string Resource, Sign Sign) key)
     {
@@ -73,7 +78,8 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 report(new ResourceProcessEnded(key.Resource, call, key.Sign.Reason));
     }
 
-    /// <param name="Reason">What the end of the watch means.</param>
+    /// <summary>Identifies one watched object of a resource.</summary>
+    /// <param name="Reason">The failure reason to report when the object disappears.</param>
     /// <param name="Place">The file, control group or port.</param>
     private readonly record struct Sign(string Reason, string Place);
 }

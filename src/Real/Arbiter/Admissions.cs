@@ -14,9 +14,9 @@ internal sealed class Admissions
     public Admissions(string path)
     {
         _path = path;
-        foreach (var (index, line) in (Path.Exists(path) ? File.ReadAllLines(path) : []).Index())
-            if (line.Split(' ') is not [var name, .. { Length: 1 or 2 } keys]
-                || !keys.All(TlsIdentity.IsFingerprint) || !_clusters.TryAdd(name, keys))
+        var lines = Path.Exists(path) ? File.ReadAllLines(path) : [];
+        foreach (var (index, line) in lines.Index())
+            if (!TryAddLine(line))
                 throw new StoreFault($"{path}:{index + 1}: damaged; delete the line, and admit that cluster again");
     }
 
@@ -27,7 +27,8 @@ internal sealed class Admissions
     /// </summary>
     public string[] KeysOf(string cluster) => _clusters.GetValueOrDefault(cluster, []);
 
-    /// <param name="keys">An empty list removes the cluster.</param>
+    /// <summary>Replaces the admitted keys of a cluster, and stores the list durably.</summary>
+    /// <param name="keys">The fingerprints, newest first. An empty list removes the cluster.</param>
     public void Set(string cluster, params string[] keys)
     {
         if (keys.SequenceEqual(KeysOf(cluster))) return;
@@ -46,8 +47,17 @@ internal sealed class Admissions
     {
         var keys = KeysOf(hello.Cluster);
         if (!keys.Contains(proved)) return false;
-        if (!keys.Contains(hello.Fingerprint)) Set(hello.Cluster, hello.Fingerprint, proved);
-        else if (proved == keys[0] && !hello.HasPreviousKey) Set(hello.Cluster, proved);
+        var announcesNewKey = !keys.Contains(hello.Fingerprint);
+        var hasFinishedRotation = proved == keys[0] && !hello.HasPreviousKey;
+        if (announcesNewKey) Set(hello.Cluster, hello.Fingerprint, proved);
+        else if (hasFinishedRotation) Set(hello.Cluster, proved);
         return true;
+    }
+
+    /// <summary>Adds the cluster of one line of the file. Returns false for an invalid or duplicate line.</summary>
+    private bool TryAddLine(string line)
+    {
+        if (line.Split(' ') is not [var name, .. { Length: 1 or 2 } keys]) return false;
+        return keys.All(TlsIdentity.IsFingerprint) && _clusters.TryAdd(name, keys);
     }
 }

@@ -21,26 +21,34 @@ internal static class ArbiterControl
     public static UnixListener Listen(string directory, NodeLog log) =>
         new($"{EndPointIn(directory)}") { Warn = why => log.Warning("admin", why) };
 
-    /// <summary>Serves until it is cancelled.</summary>
+    /// <summary>Answers requests until it is cancelled, for up to <see cref="MaxClients"/> clients at once.</summary>
     public static Task ServeAsync(
-        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop) =>
-        Task.WhenAny(Enumerable.Range(0, MaxClients).Select(async _ =>
-        {
-            while (true)
-            {
-                try
-                {
-                    await AnswerAsync(await listener.AcceptAsync(stop).ConfigureAwait(false), run)
-                        .ConfigureAwait(false);
-                }
-                catch (Exception fault) when (fault is JsonException || ArbiterConnection.IsFault(fault))
-                {
-                    // The client learns of the failure when its connection closes.
-                    await Task.Delay(100, stop).ConfigureAwait(false);
-                }
-            }
-        })).Unwrap();
+        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop)
+    {
+        var workers = Enumerable.Range(0, MaxClients).Select(_ => AcceptClientsAsync(listener, run, stop));
+        return Task.WhenAny(workers).Unwrap();
+    }
 
+    private static async Task AcceptClientsAsync(
+        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop)
+    {
+        const int retryDelayMilliseconds = 100;
+        while (true)
+        {
+            try
+            {
+                var client = await listener.AcceptAsync(stop).ConfigureAwait(false);
+                await AnswerAsync(client, run).ConfigureAwait(false);
+            }
+            catch (Exception fault) when (fault is JsonException || ArbiterConnection.IsFault(fault))
+            {
+                // The client learns of the failure when its connection closes.
+                await Task.Delay(retryDelayMilliseconds, stop).ConfigureAwait(false);
+            }
+        }
+    }
+
+    /// <summary>Sends a request to the arbiter that runs in that directory, and returns its answer.</summary>
     /// <returns>Null if the arbiter has ended or hangs, so that the outcome is unknown.</returns>
     /// <exception cref="SocketException">No arbiter runs there, or this user may not reach it.</exception>
     public static async Task<AdminAnswer?> AskAsync(string directory, AdminRequest request)
@@ -66,8 +74,9 @@ internal static class ArbiterControl
     {
         using var stream = new NetworkStream(client, ownsSocket: true);
         using var limit = new CancellationTokenSource(Timeout);
-        if (await new LineReader(stream, MaxRequest).ReadAsync(limit.Token).ConfigureAwait(false) is not { } line
-            || JsonSerializer.Deserialize(line, AdminJson.Default.AdminRequest) is not { } request) return;
+        if (await new LineReader(stream, MaxRequest).ReadAsync(limit.Token).ConfigureAwait(false) is not { } line)
+            return;
+        if (JsonSerializer.Deserialize(line, AdminJson.Default.AdminRequest) is not { } request) return;
         var answer = await run(request).ConfigureAwait(false);
         await JsonSerializer.SerializeAsync(stream, answer, AdminJson.Default.AdminAnswer, limit.Token)
             .ConfigureAwait(false);
@@ -86,10 +95,12 @@ internal static class ArbiterControl
     }
 }
 
+/// <summary>An administrator's request to a running arbiter.</summary>
 /// <param name="Verb">status, admit or remove.</param>
 internal sealed record AdminRequest(string Verb, string Cluster = "", string Fingerprint = "", bool Force = false);
 
-/// <param name="Refusal">Null if the request was carried out.</param>
+/// <summary>The arbiter's response to an <see cref="AdminRequest"/>.</summary>
+/// <param name="Refusal">Why the request was refused; null if it was carried out.</param>
 internal sealed record AdminAnswer(string? Refusal, ArbiterStatus Status);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true)]

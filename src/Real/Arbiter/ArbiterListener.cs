@@ -39,7 +39,7 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
             }
             catch (SocketException fault)
             {
-                // A lack of descriptors passes when other connections end.
+                // Running out of file descriptors is temporary: they are freed when other connections end.
                 LogRefusal("a connection", fault.Message);
                 await Task.Delay(100, stop).ConfigureAwait(false);
             }
@@ -59,13 +59,17 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
         }
     }
 
+    /// <summary>Authenticates a node, and serves its requests until the connection ends.</summary>
+    /// <param name="hasRoom">Whether the process has enough file descriptors left to keep this connection.</param>
     private async Task ServeAsync(ArbiterConnection connection, string address, bool hasRoom, CancellationToken stop)
     {
         RealArbiter.Peer? attached = null;
         try
         {
             using var stopping = stop.Register(() => connection.Close("the arbiter stops"));
-            var peer = attached = await AuthenticateAsync(connection, address, hasRoom).ConfigureAwait(false);
+            var peer = await AuthenticateAsync(connection, address, hasRoom).ConfigureAwait(false);
+            attached = peer;
+            // An empty frame signals acceptance. A refusal would be a frame with its reason.
             connection.Send([]);
             var who = $"node {peer.Caller.Node.Index} of {peer.Caller.Cluster} at {address}";
             log.Notice("connection", $"{who} is connected");
@@ -75,7 +79,7 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
         }
         catch (Exception fault)
         {
-            // Whatever one peer causes, the others are still served.
+            // Catch everything, so that no peer can stop the arbiter from serving the others.
             LogRefusal(address, ArbiterConnection.IsFault(fault) ? connection.ReasonOf(fault) : $"{fault}");
         }
 
@@ -92,9 +96,7 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
             var hello = ArbiterHello.Parse(await connection.ReadAsync().ConfigureAwait(false));
             if (hasRoom && hello is not null && arbiter.Attach(connection, hello, proved, address) is { } peer)
                 return peer;
-            var refusal = hello is null ? $"the arbiter speaks only {ArbiterHello.Protocol}"
-                : !hasRoom ? "the arbiter keeps its last descriptors for its store; raise LimitNOFILE of its unit"
-                : $"cluster {hello.Cluster} is not admitted with this key; run 'ocf arbiter request' on a node";
+            var refusal = DescribeRefusal(hello, hasRoom);
             await connection.WriteAsync(Encoding.UTF8.GetBytes(refusal)).ConfigureAwait(false);
             throw new IOException(refusal);
         }
@@ -102,6 +104,13 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
         {
             lock (_lock) _handshakes.Remove((address, connection));
         }
+    }
+
+    private static string DescribeRefusal(ArbiterHello? hello, bool hasRoom)
+    {
+        if (hello is null) return $"the arbiter speaks only {ArbiterHello.Protocol}";
+        if (!hasRoom) return "the arbiter keeps its last descriptors for its store; raise LimitNOFILE of its unit";
+        return $"cluster {hello.Cluster} is not admitted with this key; run 'ocf arbiter request' on a node";
     }
 
     private void LogRefusal(string peer, string reason)

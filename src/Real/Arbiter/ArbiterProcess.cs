@@ -4,21 +4,25 @@ using System.Security.Cryptography;
 
 namespace Ocf.Real;
 
-/// <summary>The process <c>ocf arbiter run</c>.</summary>
+/// <summary>
+/// The daemon behind <c>ocf arbiter run</c>. It opens the data directory, and serves the nodes' TCP port and the
+/// administration socket.
+/// </summary>
 internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, NodeLog log)
 {
     public const string DefaultDirectory = "/var/lib/ocf-arbiter";
 
     public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
-    /// <summary>Reads the key in an arbiter's directory, or makes the first one.</summary>
+    /// <summary>Reads the key in an arbiter's directory, and generates it first if there is none.</summary>
     public static TlsIdentity IdentityIn(string directory)
     {
         var path = Path.Combine(directory, "key");
         if (!Path.Exists(path)) DurableFile.Replace(path, RandomNumberGenerator.GetBytes(TlsIdentity.SecretBytes));
-        return File.ReadAllBytes(path) is { Length: TlsIdentity.SecretBytes } secret && secret.Any(each => each != 0)
-            ? new TlsIdentity(secret)
-            : throw new StoreFault($"{path}: damaged; restore it, or delete it and give clusters the new fingerprint");
+        var secret = File.ReadAllBytes(path);
+        var isValid = secret.Length == TlsIdentity.SecretBytes && secret.Any(each => each != 0);
+        if (isValid) return new TlsIdentity(secret);
+        throw new StoreFault($"{path}: damaged; restore it, or delete it and give clusters the new fingerprint");
     }
 
     /// <summary>Runs until it is stopped, or cannot go on. Returns the exit code.</summary>
@@ -37,6 +41,7 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
         }
         catch (Exception fault) when (fault is StoreFault or IOException or UnauthorizedAccessException)
         {
+            // A store's message gives the remedy for a node, so replace it with the remedy for an arbiter.
             log.Error("store", fault.Message.Replace(
                 StoreFault.NodeRemedy, $"Move {directory}/votes away, and the clusters enrol this arbiter again."));
             return NodeExitCode.Store;
@@ -48,9 +53,11 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
         using var data = new DataDirectory(directory, "arbiter");
         var identity = IdentityIn(directory);
         using var arbiter = new RealArbiter(directory, Time, log);
+        // Wait until this machine has the address to listen on, unless the arbiter is stopped first.
         var wait = new AddressWait(log, stopped);
-        if (!await wait.UntilAsync(() => Task.FromResult(AddressWait.WhyAbsent(endPoint))).ConfigureAwait(false))
-            return;
+        var hasAddress =
+            await wait.UntilAsync(() => Task.FromResult(AddressWait.WhyAbsent(endPoint))).ConfigureAwait(false);
+        if (!hasAddress) return;
         using var port = Listen();
         using var control = ArbiterControl.Listen(directory, log);
         using var ending = new CancellationTokenSource();
@@ -63,6 +70,7 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
             ArbiterControl.ServeAsync(control, request => AnswerAsync(request, arbiter, identity), ending.Token))
             .ConfigureAwait(false);
         await ending.CancelAsync().ConfigureAwait(false);
+        // Rethrow the exception of the task that ended first, if it failed.
         await first.ConfigureAwait(false);
     }
 

@@ -20,6 +20,7 @@ internal static class CoexistenceRule
         }
 
         var second = new TestedInstance(first.Name + "-2", Merged(first.Parameters, other));
+        // The name of the first parameter of each unique group whose values are the same in both resources.
         var same = trial.Description.Parameters
             .Where(each => each.UniqueGroup != "" && IsGiven(first, each.Name))
             .GroupBy(each => each.UniqueGroup)
@@ -35,7 +36,7 @@ internal static class CoexistenceRule
 
         if (other.Count == 0 && first.Parameters.Count > 0)
         {
-            // Few agents name all parameters that tell their resources apart: two databases need two folders.
+            // Few agents declare all parameters that must be unique. Two databases need two folders, for example.
             const string why = "with the same parameters they may be one resource; try --other NAME=VALUE";
             trial.Note(Id, Text, RuleVerdict.Skipped, why);
             return;

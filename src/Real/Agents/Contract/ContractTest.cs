@@ -9,10 +9,11 @@ namespace Ocf.Real;
 public static class ContractTest
 {
     /// <summary>
-    /// The id of the rule that fails, instead of all others, if the software that the agent manages is missing.
+    /// The id of the rule that fails if the software that the agent manages is missing. No later rule is tested then.
     /// </summary>
     public const string Installed = "installed";
 
+    /// <summary>Tests all rules that apply to the agent, and stops the test resources afterwards.</summary>
     /// <param name="tell">Called with the result of each rule as soon as it is known.</param>
     public static async Task<IReadOnlyList<RuleResult>> RunAsync(
         AgentBench bench,
@@ -39,7 +40,8 @@ public static class ContractTest
         if (!await trial.HoldsAsync("not-running", idle, first, Step.FindStopped)) return trial.Results;
         try
         {
-            if (await LifecycleRules.RunAsync(trial, first))
+            var hasStarted = await LifecycleRules.RunAsync(trial, first);
+            if (hasStarted)
             {
                 if (trial.HasRoles) await PromotionRules.RunAsync(trial, first);
                 await InterruptionRules.RunAsync(trial, first);

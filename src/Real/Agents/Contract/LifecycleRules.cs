@@ -5,7 +5,8 @@ namespace Ocf.Real;
 /// </summary>
 internal static class LifecycleRules
 {
-    /// <returns>Whether the resource starts at all.</returns>
+    /// <summary>Tests the rules for validation, start, stop, reload and notify.</summary>
+    /// <returns>Whether the resource could be started.</returns>
     public static async Task<bool> RunAsync(Trial trial, TestedInstance resource)
     {
         if (trial.Description.Offers("validate-all"))
@@ -14,8 +15,9 @@ internal static class LifecycleRules
         await trial.HoldsAsync(
             "stop-stopped", "A stop of what does not run succeeds", resource, Step.Stop, Step.FindStopped);
         var roles = trial.HasRoles ? ", unpromoted" : "";
-        if (!await trial.HoldsAsync(
-            "start", $"A start ends when the resource runs{roles}", resource, Step.Start, Step.FindRunning))
+        var hasStarted = await trial.HoldsAsync(
+            "start", $"A start ends when the resource runs{roles}", resource, Step.Start, Step.FindRunning);
+        if (!hasStarted)
         {
             await trial.HoldsAsync(
                 "stop-failed", "A stop cleans up after a failed start", resource, Step.Stop, Step.FindStopped);

@@ -3,7 +3,8 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// Each required parameter is left out in turn: a resource without it must be refused, and not half started.
+/// Tests that the agent rejects a resource that lacks a required parameter, instead of half starting it. Each required
+/// parameter without a default is left out in turn.
 /// </summary>
 internal static class ParameterRules
 {

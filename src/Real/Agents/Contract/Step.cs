@@ -2,10 +2,10 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>An action of an agent, and the exit codes with which it may end.</summary>
+/// <summary>One step of a contract test: an action of the agent, and the exit codes that are expected of it.</summary>
 internal sealed record Step(string Action, params int[] Codes)
 {
-    /// <summary>The interval of a recurring monitor. Agents tell it from a probe, which has none.</summary>
+    /// <summary>The interval of a recurring monitor. Agents distinguish it from a probe, whose interval is 0.</summary>
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
 
     public static readonly Step Start = Succeed("start");
@@ -26,5 +26,6 @@ internal sealed record Step(string Action, params int[] Codes)
 
     public TimeSpan Interval { get; private init; }
 
+    /// <summary>Creates a step that expects the action to succeed.</summary>
     public static Step Succeed(string action) => new(action, AgentVerdict.Success);
 }

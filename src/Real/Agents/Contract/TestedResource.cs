@@ -4,11 +4,14 @@ namespace Ocf.Real;
 public sealed record TestedResource(IReadOnlyList<KeyValuePair<string, string>> Parameters)
 {
     /// <summary>
-    /// The parameters in which a second resource differs, where two resources cannot have the same value.
+    /// The parameter values of the second resource in the test that runs two at once. They replace those that two
+    /// resources cannot share, such as a port.
     /// </summary>
     public IReadOnlyList<KeyValuePair<string, string>> Other { get; init; } = [];
 
-    /// <summary>False to test an agent that supports roles without them, as many databases can be run.</summary>
+    /// <summary>
+    /// False to test a promotable agent as a plain resource without roles, a mode that many database agents support.
+    /// </summary>
     public bool MayHaveRoles { get; init; } = true;
 
     /// <summary>The timeout of every action; null for the timeouts that the agent advises.</summary>

@@ -52,14 +52,15 @@ internal sealed class Trial(
         return true;
     }
 
-    /// <summary>Notes a rule that was decided without a step of its own.</summary>
+    /// <summary>Reports the result of a rule that was decided without running a step.</summary>
     public void Note(string id, string text, RuleVerdict verdict, string detail) =>
         Report(new RuleResult(id, text, verdict, detail, TimeSpan.Zero));
 
     /// <summary>Returns the longest duration of a successful run of that action.</summary>
     public TimeSpan LongestOf(string action) => _longest.GetValueOrDefault(action);
 
-    /// <param name="endAfter">Ends the agent after that time; null to let it end by itself.</param>
+    /// <summary>Runs one step without judging its result.</summary>
+    /// <param name="endAfter">Kills the agent after that time; null to let it end by itself.</param>
     public async Task<AgentRun> RunAsync(TestedInstance instance, Step step, TimeSpan? endAfter = null)
     {
         stop.ThrowIfCancellationRequested();
@@ -82,8 +83,10 @@ internal sealed class Trial(
         var clone = HasRoles
             ? new CloneOptions(Max: 1, PromotedMax: 1, IsInterleaved: false, IsOrdered: false) { Notifies = true }
             : null;
+        // A notification describes the instance as it was before the action.
         var self = new NotifiedInstance(
-            instance.Name, AgentBench.Node, step.Action != "start", step.Action == "demote", IsSubject: true);
+            instance.Name, AgentBench.Node, IsActive: step.Action != "start", IsPromoted: step.Action == "demote",
+            IsSubject: true);
         var notification = step.Action switch
         {
             "notify" => new AgentNotification(IsBefore: false, "start", [self]),

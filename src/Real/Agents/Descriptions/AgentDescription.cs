@@ -10,9 +10,12 @@ public sealed record AgentDescription(
     IReadOnlyList<AgentParameter> Parameters,
     IReadOnlyList<AdvertisedAction> Actions)
 {
-    /// <summary>Why this program cannot work with the agent; null if both follow the same major version.</summary>
+    /// <summary>
+    /// An error message if the agent follows another major version of the RA API than Ocf; otherwise null.
+    /// </summary>
     public string? VersionFault { get; init; }
 
+    /// <summary>Returns whether the meta-data lists that action.</summary>
     public bool Offers(string action) => Actions.Any(each => each.Name == action);
 
     /// <summary>Whether its instances have roles, of which one may be promoted.</summary>
@@ -23,6 +26,7 @@ public sealed record AgentDescription(
         Actions.Where(each => each.Name == action).Max(each => each.Timeout);
 }
 
+/// <summary>A parameter that an agent declares in its meta-data.</summary>
 /// <param name="Type">string, integer, boolean or select.</param>
 /// <param name="Choices">The values that a select may have.</param>
 /// <param name="UniqueGroup">

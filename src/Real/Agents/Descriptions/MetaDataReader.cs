@@ -12,9 +12,10 @@ internal static partial class MetaDataReader
 
     private static readonly string[] Types = ["string", "integer", "boolean", "select"];
 
-    /// <param name="text">What the agent has printed.</param>
-    /// <param name="faults">Gets what is wrong, in sentences.</param>
-    /// <returns>Null if the text is no meta-data at all.</returns>
+    /// <summary>Parses the meta-data, and checks it against the standard.</summary>
+    /// <param name="text">The output of the agent's <c>meta-data</c> action.</param>
+    /// <param name="faults">Receives a sentence for each violation of the standard.</param>
+    /// <returns>Null if the text is not meta-data at all.</returns>
     public static AgentDescription? Read(string text, List<string> faults)
     {
         if (TryParse(text, faults) is not { } root) return null;
@@ -71,12 +72,14 @@ internal static partial class MetaDataReader
         if (!Types.Contains(type))
             faults.Add(MetaDataSchema.At(element, $"{name} has the unknown type '{type}'"));
         var group = Text(element, "unique-group");
+        // The older attribute "unique" puts a parameter into a group of its own.
+        if (group == "" && IsSet(element, "unique")) group = name;
         return new AgentParameter(
             name, OneLine(LocalizedText(element, "shortdesc")), Paragraphs(LocalizedText(element, "longdesc")), type,
             [.. content?.Elements("option").Select(each => Text(each, "value")) ?? []],
             content?.Attribute("default")?.Value,
             IsSet(element, "required"),
-            group != "" ? group : IsSet(element, "unique") ? name : "",
+            group,
             IsSet(element, "reloadable"),
             element.Element("deprecated") is not null)
         {
@@ -126,10 +129,11 @@ internal static partial class MetaDataReader
     private static string LocalizedText(XElement element, string name)
     {
         XElement[] all = [.. element.Elements(name)];
-        return (all.FirstOrDefault(each => Text(each, "lang").StartsWith("en", StringComparison.Ordinal))
-            ?? all.FirstOrDefault())?.Value ?? "";
+        var english = all.FirstOrDefault(each => Text(each, "lang").StartsWith("en", StringComparison.Ordinal));
+        return (english ?? all.FirstOrDefault())?.Value ?? "";
     }
 
+    /// <summary>Replaces each run of white space with one space.</summary>
     private static string OneLine(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace Ocf.Real;
 
-/// <summary>Which elements and attributes the meta-data of an agent may have (RA API 1.1).</summary>
+/// <summary>Checks an agent's meta-data against the elements and attributes that the RA API 1.1 allows.</summary>
 internal static class MetaDataSchema
 {
     private static readonly string[] Texts = ["longdesc", "shortdesc", "desc"];
@@ -42,8 +42,10 @@ internal static class MetaDataSchema
         }
     }
 
+    /// <summary>Prefixes a message with the line number of the element.</summary>
     public static string At(XElement element, string what) => $"line {((IXmlLineInfo)element).LineNumber}: {what}";
 
+    /// <summary>The required attributes, optional attributes and allowed child elements of one element.</summary>
     private sealed record Form(string[] Required, string[] Optional, string[] Children)
     {
         public bool Allows(string attribute) =>

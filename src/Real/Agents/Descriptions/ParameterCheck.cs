@@ -9,8 +9,9 @@ public static class ParameterCheck
     private static readonly string[] Booleans = ["true", "false", "yes", "no", "on", "off", "1", "0"];
 
     /// <summary>Returns a message for each unknown or missing parameter, and for an unsupported API version.</summary>
+    /// <param name="given">The parameters of the resource.</param>
     /// <param name="nearest">
-    /// Finds the name that a misspelt one was meant to be; null where no user is present to correct it.
+    /// Suggests the known name that is closest to a misspelt one; null to make no suggestions.
     /// </param>
     public static IEnumerable<string> FaultsOf(
         AgentDescription agent,
@@ -27,9 +28,12 @@ public static class ParameterCheck
         }
 
         foreach (var missing in agent.Parameters)
-            if (missing.IsRequired && missing.Default is null or "" && !names.Contains(missing.Name))
-                yield return $"the parameter '{missing.Name}' is missing" +
-                    (missing.ShortText == "" ? "" : $": {missing.ShortText}");
+        {
+            var needsValue = missing.IsRequired && string.IsNullOrEmpty(missing.Default);
+            if (!needsValue || names.Contains(missing.Name)) continue;
+            yield return $"the parameter '{missing.Name}' is missing" +
+                (missing.ShortText == "" ? "" : $": {missing.ShortText}");
+        }
     }
 
     /// <summary>
@@ -56,11 +60,13 @@ public static class ParameterCheck
         where own.Count > 0 && own.SetEquals(other.Where(each => names.Contains(each.Key)))
         select string.Join(" and ", names);
 
+    /// <summary>Returns the parameter names of each group whose values must be unique among resources.</summary>
     internal static IEnumerable<IEnumerable<string>> UniqueGroupsOf(AgentDescription agent) =>
         from parameter in agent.Parameters
         where parameter.UniqueGroup != ""
         group parameter.Name by parameter.UniqueGroup;
 
+    /// <summary>Returns a warning for each given parameter that the agent has deprecated.</summary>
     public static IEnumerable<string> DeprecatedOf(
         AgentDescription agent, IReadOnlyList<KeyValuePair<string, string>> given) =>
         from parameter in agent.Parameters
@@ -68,6 +74,7 @@ public static class ParameterCheck
         select $"the parameter '{parameter.Name}' is deprecated"
             + (parameter.ReplacedWith.Count == 0 ? "" : $"; use '{string.Join("', '", parameter.ReplacedWith)}'");
 
+    /// <summary>Describes the values that the parameter's type allows; null if the value is one of them.</summary>
     private static string? WantedInsteadOf(string value, AgentParameter parameter) => parameter.Type switch
     {
         "integer" when !long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _) =>
