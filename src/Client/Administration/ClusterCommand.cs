@@ -4,8 +4,8 @@ namespace Ocf.Client;
 
 /// <summary>A command of <c>ocf node</c> or <c>ocf resource</c>, with all its options.</summary>
 /// <param name="Action">What is to be done.</param>
-/// <param name="Resource">The id of a resource, group, clone or bundle, for the actions that have one.</param>
-/// <param name="Node">For the actions that have one; the node on this machine if it is null.</param>
+/// <param name="Resource">The id of a resource, group, clone or bundle, for the actions that apply to one.</param>
+/// <param name="Node">The node, for the actions that apply to one. Null means the node on this machine.</param>
 public sealed record ClusterCommand(OperatorAction Action, string? Resource = null, string? Node = null)
 {
     /// <summary>The time within which the cluster answers: at most an hour.</summary>
@@ -25,22 +25,32 @@ public sealed record ClusterCommand(OperatorAction Action, string? Resource = nu
     /// <summary>See <see cref="OrderGiven"/>.</summary>
     internal bool IsMove { get; init; }
 
-    /// <summary>As on the command line, such as <c>move vip bob</c>.</summary>
+    /// <summary>Returns the command as it is written on the command line, such as <c>move vip bob</c>.</summary>
     public override string ToString() =>
         string.Join(' ', new[] { OperatorActionKind.Of(Action).Word, Resource, Node }.OfType<string>());
 
     internal OrderGiven ToRequest() => new(
-        Action, CheckName(Node, Nodes.MemberTold.MaxName), CheckName(Resource, OrderGiven.MaxSubject), Timeout, !NoWait,
-        Lifetime: Lifetime, IsForced: Force, IsForAnyLife: true, IsMove: IsMove);
+        Action,
+        CheckName(Node, Nodes.MemberTold.MaxName),
+        CheckName(Resource, OrderGiven.MaxSubject),
+        Timeout,
+        !NoWait,
+        Lifetime: Lifetime,
+        IsForced: Force,
+        IsForAnyLife: true,
+        IsMove: IsMove);
 
     /// <summary>
-    /// Returns the name, or throws if it is empty or too long. The encoder would truncate a long name, which could then
-    /// refer to something else.
+    /// Returns the name, or an empty string for null. Throws if the name is empty or too long, because the encoder
+    /// would truncate a long name, which could then refer to something else.
     /// </summary>
-    private static string CheckName(string? name, int maxBytes) =>
-        name == "" || System.Text.Encoding.UTF8.GetByteCount(name ?? "") > maxBytes
-            ? throw new RequestRefusedException($"nothing in the cluster is called '{name}'") { IsNotFound = true }
-            : name ?? "";
+    private static string CheckName(string? name, int maxBytes)
+    {
+        if (name is null) return "";
+        if (name == "" || System.Text.Encoding.UTF8.GetByteCount(name) > maxBytes)
+            throw new RequestRefusedException($"nothing in the cluster is called '{name}'") { IsNotFound = true };
+        return name;
+    }
 }
 
 /// <summary>The result of a completed command.</summary>

@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Client;
 
 /// <summary>The nodes and resources of the cluster at one moment, as the node on this machine knows them.</summary>
-/// <param name="View">See <see cref="Membership.View"/>.</param>
+/// <param name="View">The number that identifies the view. See <see cref="Membership.View"/>.</param>
 /// <param name="IsQuorate">
 /// Whether this partition has quorum. If not, the resources may be running on nodes outside it.
 /// </param>
@@ -61,7 +61,9 @@ public sealed record ClusterStatus(
         }
     }
 
-    /// <summary>The warnings derived from the members' reports, as opposed to the findings of a node.</summary>
+    /// <summary>
+    /// The warnings that this client derives from what the members report, as opposed to the health findings of a node.
+    /// </summary>
     internal IEnumerable<string> WarningsOfReports
     {
         get
@@ -79,10 +81,13 @@ public sealed record ClusterStatus(
     /// <summary>Whether every member has reported what it runs. If not, instances may be missing.</summary>
     public bool IsComplete => Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
 
-    /// <summary>All members have reported, and no instance is changing.</summary>
-    internal bool IsAtRest => IsComplete && !Resources.Any(each => each.Instances.Any(one => one.State.IsChanging()));
+    /// <summary>Whether all members have reported, and no instance is changing.</summary>
+    internal bool IsAtRest =>
+        IsComplete && !Resources.Any(resource => resource.Instances.Any(instance => instance.State.IsChanging()));
 
-    /// <summary>The view as it is displayed: its epoch and, if the node reports it, its founder. Empty without a view.</summary>
+    /// <summary>
+    /// The view as it is displayed: its epoch and, if the node reports it, its founder. Empty without a view.
+    /// </summary>
     internal string ViewName
     {
         get
@@ -113,6 +118,9 @@ public sealed record ClusterStatus(
     internal HealthVerdict Judge() => new(ToSnapshot(), Survival);
 
     /// <summary>Reads the status for display and monitoring, including the warnings of all members.</summary>
+    /// <param name="link">The connection to the node on this machine.</param>
+    /// <param name="explain">A resource or group whose placement the details are to explain; empty for none.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     internal static async Task<ClusterStatus> GetWithFactsAsync(
         INodeLink link, string explain, CancellationToken cancellation)
     {
@@ -133,6 +141,7 @@ public sealed record ClusterStatus(
         }
     }
 
+    /// <summary>Reads the status without the health facts, from a node of any release.</summary>
     internal static async Task<ClusterStatus> GetAsync(
         INodeLink link, GetStatus request, CancellationToken cancellation)
     {
@@ -144,7 +153,8 @@ public sealed record ClusterStatus(
         if (request.Explain != "") throw RequestRefusedException.ByEarlierRelease();
         try
         {
-            return status.OfEarlierRelease(await MembershipCalls.GetAsync(link, cancellation).ConfigureAwait(false));
+            var membership = await MembershipCalls.GetAsync(link, cancellation).ConfigureAwait(false);
+            return status.OfEarlierRelease(membership);
         }
         catch (RequestRefusedException)
         {

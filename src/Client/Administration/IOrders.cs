@@ -1,6 +1,8 @@
 namespace Ocf.Client;
 
-/// <inheritdoc cref="Orders"/>
+/// <summary>
+/// An operator's commands for nodes and resources. <see cref="Orders"/> implements this interface, and documents it.
+/// </summary>
 public interface IOrders
 {
     /// <inheritdoc cref="Orders.StandbyAsync"/>

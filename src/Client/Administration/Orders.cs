@@ -78,7 +78,7 @@ public sealed class Orders : IOrders
 
     /// <summary>Moves a resource or group until <see cref="UnmoveAsync"/>. Refused if it cannot run there.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="node">Where to.</param>
+    /// <param name="node">The node on which it is to run.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> MoveAsync(string resource, string node, CancellationToken cancellation = default) =>
         SendCommandAsync(OperatorAction.Move, resource, node, cancellation);
@@ -184,10 +184,10 @@ public sealed class Orders : IOrders
         var name = order.Node == "" ? status.Details.Node : order.Node;
         var incarnation =
             status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
-        // Such a node can carry out only an unforced leave, and needs the incarnation (Life) of the node that is to leave.
-        return incarnation is > 0 && order is { IsForced: false, Lifetime.Ticks: 0 }
-            ? order with { Life = incarnation.Value }
-            : throw RequestRefusedException.ByEarlierRelease();
+        // Such a node can carry out only an unforced leave, and needs the incarnation (Life) of the leaving node.
+        var isPlainLeave = order is { IsForced: false, Lifetime.Ticks: 0 };
+        if (incarnation is > 0 && isPlainLeave) return order with { Life = incarnation.Value };
+        throw RequestRefusedException.ByEarlierRelease();
     }
 
     private async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation)
@@ -196,8 +196,8 @@ public sealed class Orders : IOrders
         limit.CancelAfter(Grace);
         try
         {
-            return await ClusterStatus.GetAsync(_link, new(IsDetailed: true, GetStatus.InteractiveTimeout), limit.Token)
-                .ConfigureAwait(false);
+            var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout);
+            return await ClusterStatus.GetAsync(_link, request, limit.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -240,16 +240,25 @@ public sealed class Orders : IOrders
             for (var rest = Patience; rest > TimeSpan.Zero; rest = Patience - ClientEnvironment.Since(began))
             {
                 var answer = await AttemptAsync(order with { Patience = rest }, timeout.Token).ConfigureAwait(false);
-                if (answer is not null && (answer.Outcome != OperatorOutcome.TakesNoKey || order.IsRetry))
+                if (answer is null)
+                {
+                    // The node ended, and may have forwarded the command first. Without a key the command cannot be
+                    // retried, because it might be executed twice.
+                    if (order.Once == "") break;
+                    order = order with { IsRetry = true };
+                }
+                else if (answer.Outcome == OperatorOutcome.TakesNoKey && !order.IsRetry)
+                {
+                    // During an upgrade the cluster may not accept keys. Send the command once more, without one.
+                    order = order with { Once = "" };
+                }
+                else
                 {
                     Judge(answer, order.IsRetry);
+                    // After a retry, "already in that state" may be the effect of the first attempt.
                     return order.IsRetry || !answer.WasSoAlready;
                 }
 
-                // During an upgrade the cluster may not accept keys. Then send the command exactly once more, without one. A command without a key cannot be retried, because it might be executed twice.
-                if (answer is not null) order = order with { Once = "" };
-                else if (order.Once == "") break;
-                else order = order with { IsRetry = true }; // The node may have forwarded it before it ended.
                 await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
             }
         }
@@ -282,14 +291,15 @@ public sealed class Orders : IOrders
     }
 
     /// <summary>Throws the exception that matches the answer, unless the command was carried out.</summary>
-    /// <param name="mayBeDone">Whether to report even a refusal as an unknown outcome, as after an earlier attempt.</param>
+    /// <param name="mayBeDone">Whether even a refusal means an unknown outcome, as after an earlier attempt.</param>
     private static void Judge(OrderAnswered answer, bool mayBeDone)
     {
         if (answer.Outcome == OperatorOutcome.Done) return;
         if (answer.Outcome == OperatorOutcome.Unknown || mayBeDone) throw new OutcomeUnknownException(answer.Why);
         throw new RequestRefusedException(answer.Why)
         {
-            IsNotFound = answer.IsNotFound, IsWithdrawn = answer.IsWithdrawn || ReleasedTexts.SaysWithdrawn(answer),
+            IsNotFound = answer.IsNotFound,
+            IsWithdrawn = answer.IsWithdrawn || ReleasedTexts.SaysWithdrawn(answer),
         };
     }
 }

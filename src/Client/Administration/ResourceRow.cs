@@ -13,7 +13,7 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     /// <summary>The resource's group, or empty if it is in none.</summary>
     public string Group => resource.Group == resource.Id ? "" : resource.Group;
 
-    /// <summary>Empty if the resource is active on no node that has reported.</summary>
+    /// <summary>The instance's node. Empty if the resource is active on no node that has reported.</summary>
     public string Node => active?.Node ?? "";
 
     public ResourceState State
@@ -34,14 +34,22 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     private bool IsKnownStopped =>
         ResourceJudge.IsAllKnown(status.Nodes) && resource.Instances.All(each => each.State == ResourceState.Stopped);
 
-    public static IReadOnlyList<ResourceRow> AllOf(ClusterStatus status) =>
-    [
-        .. status.Resources.SelectMany(resource => InstancesOf(status, resource)
-            .Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
-            .Select(active => new ResourceRow(status, resource, active))
-            .DefaultIfEmpty(new ResourceRow(status, resource, active: null))),
-    ];
+    /// <summary>Returns a row for each active instance, and one for each resource that has none.</summary>
+    public static IReadOnlyList<ResourceRow> AllOf(ClusterStatus status)
+    {
+        List<ResourceRow> rows = [];
+        foreach (var resource in status.Resources)
+        {
+            var activeRows = InstancesOf(status, resource)
+                .Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
+                .Select(instance => new ResourceRow(status, resource, instance));
+            rows.AddRange(activeRows.DefaultIfEmpty(new ResourceRow(status, resource, active: null)));
+        }
 
+        return rows;
+    }
+
+    /// <summary>Returns the instances with a fail count. One without a reason gets the reason "failed".</summary>
     public static List<(ResourceSummary Resource, InstanceSummary Instance)> FailuresOf(ClusterStatus status) =>
     [
         .. from resource in status.Resources

@@ -38,22 +38,7 @@ internal static class StatusJson
             json.WriteNumber("id", node.Number);
             json.WriteString("state", node.Condition.ToString().ToLowerInvariant());
         });
-        Array(json, "resources", ResourceRow.AllOf(status), row =>
-        {
-            var resource = row.Resource;
-            json.WriteString("id", resource.Id);
-            if (row.Group != "") json.WriteString("group", row.Group);
-            json.WriteString("agent", resource.Agent);
-            json.WriteString("state", row.State.ToString());
-            json.WriteString("node", row.Node);
-            json.WriteBoolean("disabled", resource.IsDisabled);
-            json.WriteBoolean("failed", row.IsFailed);
-            json.WriteBoolean("blocked", row.IsBlocked);
-            json.WriteBoolean("managed", row.IsManaged);
-            if (resource.Obstacle != "") json.WriteString("obstacle", resource.Obstacle);
-            // A node reports an obstacle only if the resource is not in its desired state.
-            else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
-        });
+        Array(json, "resources", ResourceRow.AllOf(status), row => WriteResource(json, row));
         if (status.Facts.Databases.Count > 0) WriteDatabases(json, status.Facts.Databases);
         WriteTroubles(json, status);
         WriteWaits(json, status.Details.Waits);
@@ -66,6 +51,24 @@ internal static class StatusJson
             WriteComponent(json, component);
         json.WriteEndObject();
         json.WriteEndObject();
+    }
+
+    private static void WriteResource(Utf8JsonWriter json, ResourceRow row)
+    {
+        var resource = row.Resource;
+        json.WriteString("id", resource.Id);
+        if (row.Group != "") json.WriteString("group", row.Group);
+        json.WriteString("agent", resource.Agent);
+        json.WriteString("state", row.State.ToString());
+        json.WriteString("node", row.Node);
+        json.WriteBoolean("disabled", resource.IsDisabled);
+        json.WriteBoolean("failed", row.IsFailed);
+        json.WriteBoolean("blocked", row.IsBlocked);
+        json.WriteBoolean("managed", row.IsManaged);
+        // A node reports an obstacle only if the resource is not in its desired state, so a disabled resource that has
+        // stopped gets its text here.
+        if (resource.Obstacle != "") json.WriteString("obstacle", resource.Obstacle);
+        else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
     }
 
     private static void WriteHealth(Utf8JsonWriter json, HealthVerdict verdict)
@@ -101,32 +104,29 @@ internal static class StatusJson
                 json.WriteString("node", copy.Node);
                 json.WriteString("role", copy.Role.Word());
                 json.WriteString("state", copy.State);
-                if (copy.Timeline > 0) json.WriteNumber("timeline", copy.Timeline);
-                if (copy.Timeline > 0) json.WriteString("position", CopyWords.Lsn(copy.Position));
+                if (copy.Timeline > 0)
+                {
+                    json.WriteNumber("timeline", copy.Timeline);
+                    json.WriteString("position", CopyWords.Lsn(copy.Position));
+                }
+
                 if (copy.Lag is { } lag) json.WriteNumber("lagBytes", lag);
                 if (copy.Percent is { } percent) json.WriteNumber("percent", percent);
                 if (copy.Fault != "") json.WriteString("fault", copy.Fault);
                 if (copy.Facts is not { } facts) return;
                 json.WriteBoolean("restartPending", copy.NeedsRestart);
-                WriteNames(json, "pendingSettings", facts.Pending);
-                WriteNames(json, "differingSettings", facts.Differing);
-                WriteNames(json, "missingSlots", facts.Slots);
+                WriteStrings(json, "pendingSettings", facts.Pending);
+                WriteStrings(json, "differingSettings", facts.Differing);
+                WriteStrings(json, "missingSlots", facts.Slots);
             });
             if (database.Procedure is not { IsCheckOnly: false } procedure) return;
             json.WriteStartObject("procedure");
             json.WriteString("task", procedure.Goal.Word);
             json.WriteString("stage", procedure.StageWord);
-            WriteNames(json, "awaited", procedure.Awaited);
+            WriteStrings(json, "awaited", procedure.Awaited);
             if (procedure.Failure != "") json.WriteString("failure", procedure.Failure);
             json.WriteEndObject();
         });
-
-    private static void WriteNames(Utf8JsonWriter json, string key, IReadOnlyList<string> names)
-    {
-        json.WriteStartArray(key);
-        foreach (var name in names) json.WriteStringValue(name);
-        json.WriteEndArray();
-    }
 
     private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> all) =>
         Array(json, "attributes", all, each =>
@@ -221,7 +221,7 @@ internal static class StatusJson
             json.WriteString("outcome", action.Outcome);
             json.WriteString("text", action.Text);
             if (action.Why != "") json.WriteString("reason", action.Why);
-            WriteTime(json, "at", action.At / 1000);
+            WriteTime(json, "at", action.At / 1000); // At is in milliseconds.
         });
         Array(json, "fenceDevices", status.Details.Devices, device =>
         {
@@ -233,6 +233,7 @@ internal static class StatusJson
         WriteStrings(json, "warnings", status.Warnings);
     }
 
+    /// <summary>Writes an array with one object for each item. The callback writes the object's properties.</summary>
     private static void Array<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
     {
         json.WriteStartArray(name);

@@ -25,7 +25,7 @@ public sealed class AgentContext
     /// <summary>The fencing token of the instance; zero if this process of the node has not started it.</summary>
     public ulong Token { get; } = NumberOf("OCF_TOKEN");
 
-    /// <summary>How thorough a monitor is to be: 0, or by custom 10 or 20.</summary>
+    /// <summary>How thorough a monitor is to be: 0 by default, and by convention 10 or 20 for deeper checks.</summary>
     public int Depth { get; } = int.CreateSaturating(NumberOf("OCF_CHECK_LEVEL"));
 
     /// <summary>
@@ -51,11 +51,14 @@ public sealed class AgentContext
     internal static PeerChange Change =>
         new(Meta("notify_type") == "pre", Meta("notify_operation"), NodesOf(Meta("notify_operation")));
 
+    /// <summary>Returns a meta attribute of the action, or an empty string if it is not set.</summary>
     internal static string Meta(string name) => Find($"OCF_RESKEY_CRM_meta_{name}") ?? "";
 
+    /// <summary>Returns a notification's list of nodes for a state or action, such as "active" or "start".</summary>
     private static string[] NodesOf(string part) =>
         Meta($"notify_{part}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
+    /// <summary>Returns an environment variable, or null if it is unset or empty.</summary>
     private static string? Find(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 

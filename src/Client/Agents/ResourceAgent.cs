@@ -24,6 +24,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         using var timedOut = new CancellationTokenSource();
         using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, received =>
         {
+            // The node sends SIGTERM when the action times out. Keep running, so that the action can end by itself.
             received.Cancel = true;
             timedOut.Cancel();
         });
@@ -34,6 +35,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         catch (Exception fault)
         {
             if (fault is not AgentException) Console.Error.WriteLine(fault);
+            // The node shows the text after this prefix as the reason for the failure.
             Console.Error.WriteLine($"ocf-exit-reason:{fault.Message}");
             return (int)((fault as AgentException)?.Error ?? AgentError.Failed);
         }
@@ -75,12 +77,14 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         if (this is IPromotableAgent roles && action != "validate-all")
         {
             var runs = action is not ("stop" or "migrate_to") && state != InstanceState.Stopped;
-            ReportScore(runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null);
+            int? score = runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null;
+            ReportScore(score);
         }
 
         return (int)state;
     }
 
+    /// <summary>Returns the handler of each supported action, except <c>monitor</c> and <c>meta-data</c>.</summary>
     internal virtual OrderedDictionary<string, Func<AgentContext, Task>> Actions()
     {
         var actions = new OrderedDictionary<string, Func<AgentContext, Task>>
@@ -97,9 +101,12 @@ public abstract class ResourceAgent(string description, params ResourceParameter
             actions["migrate_from"] = context => moves.MigrateFromAsync(context, AgentContext.Meta("migrate_source"));
         }
 
-        if (this is not IPromotableAgent roles) return actions;
-        actions["promote"] = roles.PromoteAsync;
-        actions["demote"] = roles.DemoteAsync;
+        if (this is IPromotableAgent roles)
+        {
+            actions["promote"] = roles.PromoteAsync;
+            actions["demote"] = roles.DemoteAsync;
+        }
+
         return actions;
     }
 

@@ -3,8 +3,9 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// How a client uses a barrier. All parties name the same <see cref="Parties"/>, <see cref="Nodes"/> and
-/// <see cref="OnLoss"/>. With neither a number nor nodes the barrier waits for all clients that have joined.
+/// How a client uses a barrier. The clients that meet at a barrier are its parties, and all must pass the same
+/// <see cref="Parties"/>, <see cref="Nodes"/> and <see cref="OnLoss"/>. If neither a number of parties nor nodes are
+/// given, the barrier waits for all clients that have joined.
 /// </summary>
 public sealed record BarrierOptions
 {

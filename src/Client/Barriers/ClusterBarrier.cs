@@ -27,7 +27,7 @@ public sealed class ClusterBarrier : IClusterBarrier
     }
 
     /// <summary>Waits until all parties have entered.</summary>
-    /// <param name="text">What the other parties are told, at most 256 bytes.</param>
+    /// <param name="text">A text that the other parties receive when they pass, at most 256 bytes.</param>
     /// <param name="cancellation">
     /// Withdraws this party. If the release is decided first, the party passes all the same.
     /// </param>
@@ -48,6 +48,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         var late = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
         return response.Outcome switch
         {
+            // The party that entered first is the serial one (see BarrierPass.IsSerial).
             BarrierOutcome.Released =>
                 new BarrierPass(response.Generation, response.Parties[0].Id == response.Party, response.Parties),
             BarrierOutcome.Withdrawn => throw new TimeoutException(late),
@@ -63,30 +64,36 @@ public sealed class ClusterBarrier : IClusterBarrier
         INodeLink link, string name, BarrierOptions options, CancellationToken cancellation)
     {
         TextLimit.Check(name, SessionLimits.Name, "the name of a barrier");
-        var parties = options.Parties is not null ? BarrierParties.Count
-            : options.Nodes.Count > 0 ? BarrierParties.Nodes
-            : BarrierParties.Joined;
+        var parties = options switch
+        {
+            { Parties: not null } => BarrierParties.Count,
+            { Nodes.Count: > 0 } => BarrierParties.Nodes,
+            _ => BarrierParties.Joined,
+        };
         var join = new JoinBarrier(name, parties, options.Parties ?? 0, options.Nodes, options.OnLoss);
         var session = await ServiceSession.OpenAsync(link, join, cancellation).ConfigureAwait(false);
         return new ClusterBarrier(link, session, name, options);
     }
 
-    /// <summary>Enters the barrier and waits for its final response. Meanwhile, fences the late nodes that the barrier names. Withdraws if the caller cancels, or if fencing is refused.</summary>
+    /// <summary>
+    /// Enters the barrier and waits for its final response. Meanwhile, fences the late nodes that the barrier names.
+    /// Withdraws if the caller cancels, or if fencing is refused.
+    /// </summary>
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
+        // Cancelling the first source starts a withdrawal. The second limits the wait for its confirmation.
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         using var timeout = new CancellationTokenSource();
         var orders = new List<Task>();
-        var refusal = default(string);
+        string? refusal = null;
         var enter = new EnterBarrier(ServiceSession.JoinCall, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
             var response = await _session
                 .AskAsync<BarrierTold>(enter, timeout.Token, GoesOn, call => orders.Add(WithdrawAsync(call)))
                 .ConfigureAwait(false);
-            return refusal is null || response.Outcome == BarrierOutcome.Released
-                ? response
-                : throw new BarrierBrokenException(refusal);
+            if (refusal is null || response.Outcome == BarrierOutcome.Released) return response;
+            throw new BarrierBrokenException(refusal);
         }
         catch (OperationCanceledException)
         {

@@ -9,6 +9,7 @@ namespace Ocf.Real;
 /// </summary>
 internal static partial class Scheduling
 {
+    // Linux scheduling policies: SCHED_OTHER, SCHED_RR and SCHED_BATCH. In the calls below, thread 0 is the caller.
     private const int Ordinary = 0;
     private const int RoundRobin = 2;
     private const int Batch = 3;

@@ -6,6 +6,8 @@ namespace Ocf.Real;
 internal static class SocketBuffers
 {
     private const int Size = 4 << 20;
+
+    // SOL_SOCKET, SO_SNDBUFFORCE and SO_RCVBUFFORCE. The last two set a size regardless of the system's limit.
     private const int Level = 1;
     private const int ForcedSend = 32;
     private const int ForcedReceive = 33;

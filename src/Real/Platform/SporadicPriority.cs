@@ -14,8 +14,8 @@ namespace Ocf.Real;
 internal sealed class SporadicPriority : IDisposable
 {
     /// <summary>
-    /// The longest time, in milliseconds, for which ordinary threads can delay a turn. It is far below any token
-    /// timeout.
+    /// The length of one accounting period, in milliseconds. It is also the longest time for which ordinary threads can
+    /// delay the owner, and is far below any token timeout.
     /// </summary>
     private const int Period = 20;
 
@@ -29,10 +29,15 @@ internal sealed class SporadicPriority : IDisposable
     private TimeSpan _used;
     private bool _isOver;
 
-    /// <summary>Raises the calling thread, which alone may use this object.</summary>
+    /// <summary>Raises the calling thread to realtime priority. Only that thread may use this object.</summary>
+    /// <param name="time">The clock that measures the periods.</param>
+    /// <param name="threadTime">Returns the processor time that the calling thread has used so far.</param>
     public SporadicPriority(TimeProvider time, Func<TimeSpan> threadTime)
     {
-        (_time, _threadTime, _since, _used) = (time, threadTime, time.GetTimestamp(), threadTime());
+        _time = time;
+        _threadTime = threadTime;
+        _since = time.GetTimestamp();
+        _used = threadTime();
         _mutex.Enter();
         IsRealtime = Scheduling.TryRaise();
         if (HasLender) new Thread(Lend) { Name = "priority", IsBackground = true }.Start();
@@ -51,11 +56,14 @@ internal sealed class SporadicPriority : IDisposable
     /// </summary>
     public void EndTurn()
     {
-        if (!HasLender || _time.GetElapsedTime(_since) is not { TotalMilliseconds: > Period } passed) return;
+        if (!HasLender) return;
+        var passed = _time.GetElapsedTime(_since);
+        if (passed.TotalMilliseconds <= Period) return;
         var used = _threadTime();
         // Raise the priority first, because the lender cannot lend its own while the mutex changes hands.
         if (Scheduling.TryRaise() && used - _used > Budget * passed)
         {
+            // Hand the mutex to the lender, which then sleeps instead of waiting for it, and so lends no priority.
             _mutex.Exit();
             _mutex.Enter();
             Scheduling.Lower();
@@ -79,7 +87,8 @@ internal sealed class SporadicPriority : IDisposable
     {
         Scheduling.TryRaise();
         _mutex.Enter();
-        // A lender that came back after the owner's next check would raise a busy owner for a whole period.
+        // Sleep for slightly less than a period. If the lender resumed waiting only after the owner's next check, a
+        // busy owner would inherit realtime priority for a whole period.
         while (!_isOver) _mutex.ExitFor(Period - 1);
         _mutex.Exit();
     }

@@ -39,7 +39,7 @@ internal static class TemporaryFile
             }
             catch (IOException fault) when (fault.HResult == Libc.Exists)
             {
-                // Another thread was quicker.
+                // Another thread has just created a file with this name, so try the next number.
             }
         }
     }
@@ -70,17 +70,22 @@ internal static class TemporaryFile
         try
         {
             foreach (var file in Directory.EnumerateFiles(folder, ".*.ocf-*"))
-                if (Path.GetFileName(file) is var name && name.StartsWith(prefix, StringComparison.Ordinal)
-                    && name[prefix.Length..].Split('-') is [var process, var number]
-                    && IsNumber(process) && IsNumber(number)
-                    && (!Directory.Exists($"/proc/{process}")
-                        || DateTime.UtcNow - File.GetLastWriteTimeUtc(file) > MaxAge))
-                    File.Delete(file);
+                if (IsLeftover(file, prefix)) File.Delete(file);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             // A leftover file does not prevent the write.
         }
+    }
+
+    /// <summary>Whether a file is named <c>PREFIXpid-n</c>, and its process is gone or it is too old.</summary>
+    private static bool IsLeftover(string file, string prefix)
+    {
+        var name = Path.GetFileName(file);
+        if (!name.StartsWith(prefix, StringComparison.Ordinal)) return false;
+        if (name[prefix.Length..].Split('-') is not [var process, var number]) return false;
+        if (!IsNumber(process) || !IsNumber(number)) return false;
+        return !Directory.Exists($"/proc/{process}") || DateTime.UtcNow - File.GetLastWriteTimeUtc(file) > MaxAge;
     }
 
     private static bool IsNumber(string text) =>

@@ -38,6 +38,7 @@ internal sealed partial class UnixListener : IDisposable
     /// <summary>Receives a message when the socket has been recreated, or cannot be.</summary>
     public Action<string>? Warn { get; init; }
 
+    /// <summary>Whether an exception is one with which creating the socket can be expected to fail.</summary>
     public static bool IsFault(Exception fault) =>
         fault is SocketException or IOException or UnauthorizedAccessException or ArgumentException;
 
@@ -78,15 +79,17 @@ internal sealed partial class UnixListener : IDisposable
     }
 
     /// <summary>
-    /// Returns a file's device and inode. A bound socket keeps its inode allocated, so no other file can reuse the
-    /// number.
+    /// Returns a file's device and inode, or null if the file cannot be examined. A bound socket keeps its inode
+    /// allocated, so no other file can reuse the number.
     /// </summary>
     private static FileId? IdOf(string path)
     {
-        const int workingFolder = -100;
-        const uint inode = 0x100;
+        const int workingFolder = -100; // AT_FDCWD
+        const uint inode = 0x100; // STATX_INO
+        // struct statx, read as 64-bit words. Word 17 holds stx_dev_major and stx_dev_minor, and word 4 is stx_ino.
         Span<ulong> status = stackalloc ulong[32];
-        return Describe(workingFolder, path, flags: 0, inode, status) < 0 ? null : new FileId(status[17], status[4]);
+        if (Describe(workingFolder, path, flags: 0, inode, status) < 0) return null;
+        return new FileId(Device: status[17], Inode: status[4]);
     }
 
     private Socket Bind()
@@ -114,9 +117,11 @@ internal sealed partial class UnixListener : IDisposable
         if (_mode is { } mode && !OperatingSystem.IsWindows()) File.SetUnixFileMode(_path, mode);
     }
 
+    /// <summary>Periodically recreates a removed socket. An error that repeats is reported only once.</summary>
     private async Task CheckAsync()
     {
-        for (string? last = null; await _checks.WaitForNextTickAsync().ConfigureAwait(false);)
+        string? last = null;
+        while (await _checks.WaitForNextTickAsync().ConfigureAwait(false))
         {
             string? why = null;
             try
@@ -133,6 +138,7 @@ internal sealed partial class UnixListener : IDisposable
         }
     }
 
+    /// <summary>Binds a new socket if the file is missing or was replaced. Returns whether it did so.</summary>
     private bool TryRenew()
     {
         lock (_lock)
@@ -158,6 +164,7 @@ internal sealed partial class UnixListener : IDisposable
         }
         catch (SocketException fault)
         {
+            // WouldBlock means that there is a listener, but its backlog is full.
             return fault.SocketErrorCode == SocketError.WouldBlock;
         }
     }

@@ -3,6 +3,7 @@ namespace Ocf.Real;
 /// <summary>A control group of version 2. A process that leaves its session is still in its control group.</summary>
 internal sealed record Cgroup(string Folder)
 {
+    /// <summary>The mount point of the cgroup2 file system, or null if it is not mounted.</summary>
     private static readonly string? Mount = File.ReadLines("/proc/self/mounts").Select(line => line.Split(' '))
         .FirstOrDefault(fields => fields is [_, _, "cgroup2", ..])?[1];
 
@@ -21,11 +22,15 @@ internal sealed record Cgroup(string Folder)
     public bool TryCreate() => Try(() => Directory.CreateDirectory(Folder)) && File.Exists($"{Folder}/cgroup.kill");
 
     /// <summary>Removes this group and those below it, as far as they are empty. True if nothing is left.</summary>
-    public bool TryRemove() => !Directory.Exists(Folder) || Try(() =>
+    public bool TryRemove()
     {
-        foreach (var below in Directory.GetDirectories(Folder)) new Cgroup(below).TryRemove();
-        Directory.Delete(Folder);
-    });
+        if (!Directory.Exists(Folder)) return true;
+        return Try(() =>
+        {
+            foreach (var below in Directory.GetDirectories(Folder)) new Cgroup(below).TryRemove();
+            Directory.Delete(Folder);
+        });
+    }
 
     /// <summary>
     /// Kills all processes in this group and below it. Returns false if any remains after the grace period.
@@ -42,6 +47,7 @@ internal sealed record Cgroup(string Folder)
     {
         const string groups = "/proc/self/cgroup";
         if (Mount is null) return null;
+        // The line for version 2 reads "0::/path/of/the/group".
         var own = File.ReadLines(groups).FirstOrDefault(line => line.StartsWith("0::", StringComparison.Ordinal));
         var folder = Mount + own?[3..];
         return File.Exists($"{folder}/cgroup.procs") ? new Cgroup(folder) : null;

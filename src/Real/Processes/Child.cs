@@ -20,6 +20,7 @@ internal sealed record ChildSpec(
     public Launch Launch => new(Path, Arguments, Environment);
 }
 
+/// <summary>How the run of a child process ended.</summary>
 internal enum ChildEnd
 {
     Exited,
@@ -30,6 +31,7 @@ internal enum ChildEnd
     NotStarted,
 }
 
+/// <summary>The outcome of running a <see cref="ChildSpec"/>, with its captured standard output and error.</summary>
 /// <param name="Code">The exit code, or the signal.</param>
 internal sealed record ChildResult(ChildEnd End, int Code, string Output, string Error)
 {
@@ -64,6 +66,7 @@ internal sealed class CappedOutput(int cap)
     public void Add(ReadOnlySpan<byte> bytes)
     {
         _bytes.Write(bytes);
+        // Trim only at twice the limit, so that the bytes are not copied on every write.
         if (_bytes.Length < 2 * cap) return;
         var end = _bytes.GetBuffer().AsSpan((int)_bytes.Length - cap, cap).ToArray();
         _bytes.SetLength(0);

@@ -14,7 +14,8 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed partial class ChildNotes(string dataDirectory)
 {
-    // Uses only shell built-ins, so that no other process exists before the note is complete.
+    // Appends the process id and start time (fields 1 and 22 of /proc/self/stat) to the variable. Uses only shell
+    // built-ins, so that no other process exists before the note is complete.
     private const string Script = """
         ocf_note() { OCF_RUNNER="$OCF_RUNNER $1 ${22}"; }
         read -r ocf_stat < /proc/self/stat && ocf_note $ocf_stat || exit 1
@@ -47,6 +48,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
         return noted.OfType<ProcessEntry>().Count(EndSession);
     }
 
+    /// <summary>Whether the environment of a process has a note that identifies this very process.</summary>
     private bool IsNoted(ProcessEntry process)
     {
         try
@@ -72,6 +74,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
         return [.. Directory.GetFiles(folder, $"{boot}.*").Select(File.ReadAllText).Select(ProcessEntry.Parse)];
     }
 
+    /// <summary>Kills every process of a session and waits. Returns false if its leader had already exited.</summary>
     private static bool EndSession(ProcessEntry leader)
     {
         if (!IsAlive(leader)) return false;
@@ -79,12 +82,14 @@ internal sealed partial class ChildNotes(string dataDirectory)
         // Stop the leader so that it starts nothing more. Kill it last, because while it exists its id cannot be
         // reused.
         _ = Libc.Signal(leader.Id, Libc.Stop);
-        for (var until = Environment.TickCount64 + Timeout.TotalMilliseconds; IsAlive(leader); Thread.Sleep(1))
+        var until = Environment.TickCount64 + Timeout.TotalMilliseconds;
+        while (IsAlive(leader))
         {
             var others = ProcessEntry.All().Where(each => each.Session == leader.Id && each.Id != leader.Id);
             ProcessEntry.Signal(others.DefaultIfEmpty(leader).Select(each => each.Id), ProcessEntry.Kill);
             if (Environment.TickCount64 > until)
                 throw new StoreFault($"process {leader.Id}, an agent of the previous incarnation, cannot be killed");
+            Thread.Sleep(1);
         }
 
         return true;
@@ -98,12 +103,14 @@ internal sealed partial class ChildNotes(string dataDirectory)
     /// </summary>
     private static string IdentityOf(string directory)
     {
-        const int workingFolder = -100;
-        const uint inode = 0x100;
+        const int workingFolder = -100; // AT_FDCWD
+        const uint inode = 0x100; // STATX_INO
+        // struct statx, read as 64-bit words. Word 17 holds stx_dev_major and stx_dev_minor, and word 4 is stx_ino.
         Span<ulong> status = stackalloc ulong[32];
-        return Describe(workingFolder, Directory.CreateDirectory(directory).FullName, flags: 0, inode, status) == 0
-            ? $"{status[17]:x}.{status[4]:x}"
-            : throw new IOException($"{directory}: {Marshal.GetLastPInvokeErrorMessage()}");
+        var fullPath = Directory.CreateDirectory(directory).FullName;
+        if (Describe(workingFolder, fullPath, flags: 0, inode, status) != 0)
+            throw new IOException($"{directory}: {Marshal.GetLastPInvokeErrorMessage()}");
+        return $"{status[17]:x}.{status[4]:x}";
     }
 
     [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]

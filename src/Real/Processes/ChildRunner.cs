@@ -16,7 +16,10 @@ internal sealed class ChildRunner : IDisposable
     /// </summary>
     private const int StartsPerTurn = 8;
 
+    /// <summary>How often, in milliseconds, dead orphans are reaped if this process adopts them.</summary>
     private const int OrphanPoll = 100;
+
+    /// <summary>A running child has four poll entries, in this order: its exit, stdout, stderr and stdin.</summary>
     private const int EntriesOfRunning = 4;
 
     private readonly object _gate = new();
@@ -31,6 +34,8 @@ internal sealed class ChildRunner : IDisposable
     private readonly bool _adopts;
     private readonly ChildNotes? _notes;
     private readonly Func<int, int, int> _signal;
+
+    // The two ends of a pipe through which other threads interrupt the runner's poll.
     private readonly int _wakeRead;
     private readonly int _wakeWrite;
     private readonly Thread _thread;
@@ -40,8 +45,8 @@ internal sealed class ChildRunner : IDisposable
     /// Whether orphans become children of this process, as with process 1 of a container. They must be reaped, or a
     /// dead service looks alive to an agent that asks for its process id.
     /// </param>
-    /// <param name="notes">Marks what runs, for a later process; null to mark nothing.</param>
-    /// <param name="signal">How processes are signalled; null for the system's own way.</param>
+    /// <param name="notes">Marks the children so that the next incarnation can kill them; null to mark none.</param>
+    /// <param name="signal">Sends a signal to a process; null to use kill(2).</param>
     public ChildRunner(bool adopts = false, ChildNotes? notes = null, Func<int, int, int>? signal = null)
     {
         _adopts = adopts;
@@ -63,9 +68,11 @@ internal sealed class ChildRunner : IDisposable
     /// <param name="done">Called once, on the runner's thread.</param>
     public void Run(ChildSpec spec, Action<ChildResult> done)
     {
+        // This process has raised its limit on open files, so give the child the original soft limit.
         if (DescriptorLimit.ForChildren is { } soft) spec = Prologue.Before(spec, $"ulimit -Sn {soft} 2> /dev/null");
         var job = new Job(_notes?.WithNote(spec) ?? spec, done);
-        lock (_gate) (spec.IsUrgent ? _urgent : _waiting).Enqueue(job);
+        var queue = spec.IsUrgent ? _urgent : _waiting;
+        lock (_gate) queue.Enqueue(job);
         Wake();
     }
 
@@ -121,9 +128,14 @@ internal sealed class ChildRunner : IDisposable
             else next.Done(new ChildResult(ChildEnd.NotStarted, Code: 0, Output: "", $"{next.Spec.Path}: {reason}"));
         }
 
+        // More jobs may be waiting, so keep the next poll from blocking.
         Wake();
     }
 
+    /// <summary>
+    /// Waits for the next event or deadline, and handles it. The poll list has the wake-up pipe first, then the entries
+    /// of each running child, then one entry for each abandoned child.
+    /// </summary>
     private void Poll()
     {
         _polled.Clear();
@@ -159,10 +171,11 @@ internal sealed class ChildRunner : IDisposable
         {
             var (child, done) = _running[i];
             var entries = polled.Slice(i * EntriesOfRunning, EntriesOfRunning);
+            var hasExited = entries[0].ReturnedEvents != 0;
             if (entries[1].ReturnedEvents != 0) child.OnOutput(_buffer);
             if (entries[2].ReturnedEvents != 0) child.OnError(_buffer);
             if (entries[3].ReturnedEvents != 0) child.OnWritable();
-            if (entries[0].ReturnedEvents != 0)
+            if (hasExited)
             {
                 _running.RemoveAt(i);
                 done(Prologue.Judge(child.Finish(_buffer)));

@@ -19,6 +19,7 @@ internal static class Confinement
         exec setpriv --reuid "$ocf_user" --regid "$ocf_gid" --init-groups /bin/sh -c 'exec "$@"' "$0" "$@"
         """;
 
+    /// <summary>Returns the specification with a shell prologue that applies the group, limits and user.</summary>
     /// <param name="group">Null to stay in the control group of the node.</param>
     public static ChildSpec Of(ChildSpec spec, ProcessOptions options, Cgroup? group)
     {

@@ -15,9 +15,15 @@ internal sealed record ResolvedParameters(
     public ChildResult Redact(ChildResult result) =>
         result with { Output = Redact(result.Output), Error = Redact(result.Error) };
 
-    private string Redact(string text) => Secrets.Select(PlainText.Clean)
-        .Where(each => each.Length >= MinRedacted).OrderByDescending(each => each.Length)
-        .Aggregate(text, (rest, secret) => rest.Replace(secret, ParameterName.Redacted, StringComparison.Ordinal));
+    private string Redact(string text)
+    {
+        // Replace the longest first, because one secret may contain another.
+        var secrets = Secrets.Select(PlainText.Clean)
+            .Where(secret => secret.Length >= MinRedacted)
+            .OrderByDescending(secret => secret.Length);
+        foreach (var secret in secrets) text = text.Replace(secret, ParameterName.Redacted, StringComparison.Ordinal);
+        return text;
+    }
 }
 
 /// <summary>
@@ -35,6 +41,7 @@ internal sealed class ParameterFiles
     // At most one read per path is in progress, so that a hung file system blocks only one thread for it.
     private readonly Dictionary<string, Task<string>> _reads = [];
 
+    /// <summary>Replaces each parameter that names a file by the file's content, and passes on the result.</summary>
     /// <param name="then">Called at once if no file is named, else on another thread.</param>
     public void Resolve(IReadOnlyList<KeyValuePair<string, string>> given, Action<ResolvedParameters> then)
     {
@@ -42,7 +49,7 @@ internal sealed class ParameterFiles
         else _ = Task.Run(async () => then(await ResolveAsync(given)));
     }
 
-    /// <summary>The content without its final line break.</summary>
+    /// <summary>Reads a parameter file, and returns its content without the final line break.</summary>
     /// <exception cref="IOException">The file cannot be a parameter.</exception>
     public static string Read(string path)
     {
@@ -89,8 +96,11 @@ internal sealed class ParameterFiles
     private Task<string> BeginRead(string path)
     {
         lock (_reads)
-            return _reads.GetValueOrDefault(path) is { IsCompleted: false } read
-                ? read
-                : _reads[path] = Task.Run(() => Read(path));
+        {
+            if (_reads.GetValueOrDefault(path) is { IsCompleted: false } pending) return pending;
+            var read = Task.Run(() => Read(path));
+            _reads[path] = read;
+            return read;
+        }
     }
 }

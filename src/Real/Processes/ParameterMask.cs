@@ -15,6 +15,7 @@ internal static class ParameterMask
 
     private const int MaxLength = 400;
 
+    /// <summary>Returns the message with each value replaced by its mask, and cut short if it is very long.</summary>
     public static string Apply(string message, IReadOnlyList<KeyValuePair<string, string>> parameters)
     {
         if (message == "") return "";
@@ -22,11 +23,12 @@ internal static class ParameterMask
             .OrderByDescending(each => each.Text.Length).ToList();
         var masked = new StringBuilder();
         // Values may overlap, so the search goes on within a match.
-        for (int at = 0, hiddenUntil = 0; at < message.Length && masked.Length < MaxLength; at++)
+        var hiddenUntil = 0;
+        for (var at = 0; at < message.Length && masked.Length < MaxLength; at++)
         {
             var found = values.Find(each => each.IsAt(message, at));
             if (at >= hiddenUntil) masked.Append(found?.Mask ?? $"{message[at]}");
-            hiddenUntil = Math.Max(hiddenUntil, at + (found?.Text.Length ?? 0));
+            if (found is not null) hiddenUntil = Math.Max(hiddenUntil, at + found.Text.Length);
         }
 
         return masked.ToString();
@@ -35,8 +37,10 @@ internal static class ParameterMask
     /// <summary>Returns the texts to hide for one parameter, each with the mask that replaces it.</summary>
     private static IEnumerable<Value> ValuesOf(string name, string value)
     {
-        if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)
-            || Secrets.IsHarmless(name, value)) yield break;
+        var mayBeShown = value is "true" or "false"
+            || name.StartsWith("pcmk_", StringComparison.Ordinal)
+            || Secrets.IsHarmless(name, value);
+        if (mayBeShown) yield break;
         // Normalise the value like the message, which has had its control characters removed.
         value = PlainText.Clean(value).Replace('\t', ' ');
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
@@ -56,8 +60,8 @@ internal static class ParameterMask
             var rest = message.AsSpan(at);
             // At the end of a message that may have been truncated, the beginning of the value counts as a match.
             if (!rest.StartsWith(Text)) return message.Length >= ShortestCut && Text.AsSpan().StartsWith(rest);
-            return (Mask == ParameterName.Redacted && Text.Length >= ResolvedParameters.MinRedacted)
-                || (IsBoundary(message, at) && IsBoundary(message, at + Text.Length));
+            var isLongSecret = Mask == ParameterName.Redacted && Text.Length >= ResolvedParameters.MinRedacted;
+            return isLongSecret || (IsBoundary(message, at) && IsBoundary(message, at + Text.Length));
         }
 
         private static bool IsBoundary(string text, int at) =>

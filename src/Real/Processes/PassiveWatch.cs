@@ -17,6 +17,7 @@ internal abstract class PassiveWatch : IDisposable
 
     public void Dispose() => _isOver = true;
 
+    /// <summary>Starts the thread of the watch, and returns this watch.</summary>
     /// <param name="ended">Called at most once, on the thread of the watch.</param>
     public PassiveWatch Begin(Action ended)
     {

@@ -25,6 +25,7 @@ internal sealed class PresenceWatch(Func<bool> isThere) : PassiveWatch
 
     public static PresenceWatch OfPort(int port)
     {
+        // The second column is the local address, which ends with the port as four hexadecimal digits.
         var end = $":{port.ToString("X4", CultureInfo.InvariantCulture)}";
         return new PresenceWatch(() => HasListener("/proc/net/tcp") || HasListener("/proc/net/tcp6"));
 
@@ -37,12 +38,13 @@ internal sealed class PresenceWatch(Func<bool> isThere) : PassiveWatch
 
     protected override void Wait()
     {
-        for (; !IsOver; Thread.Sleep(PauseMilliseconds))
+        while (!IsOver)
         {
             var check = Check();
-            // A list that changes while it is read may lack an entry, so one miss proves nothing.
+            // A list that changes while it is read may lack an entry, so a miss is confirmed by a second check.
             if (WasThere && check == false && Check() == false) return;
-            _wasThere |= check == true;
+            if (check == true) _wasThere = true;
+            Thread.Sleep(PauseMilliseconds);
         }
     }
 

@@ -26,7 +26,9 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
         }
     }
 
-    /// <summary>Returns a pidfd for the process in the pid file, or a negative number if the file names no live process.</summary>
+    /// <summary>
+    /// Returns a pidfd for the process in the pid file, or a negative number if the file names no live process.
+    /// </summary>
     private int Open()
     {
         // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a
@@ -34,9 +36,11 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
         var file = Libc.Open(pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.NoFollow | Libc.CloseOnExec);
         if (file < 0) return -1;
         Span<byte> text = stackalloc byte[32];
-        text = text[..(int)Math.Max(0, Libc.Read(file, text, (nuint)text.Length))];
+        var bytesRead = (int)Math.Max(0, Libc.Read(file, text, (nuint)text.Length));
+        text = text[..bytesRead];
         _ = Libc.Close(file);
-        if (text.IndexOf((byte)'\n') is >= 0 and var end) text = text[..end];
+        var lineEnd = text.IndexOf((byte)'\n');
+        if (lineEnd >= 0) text = text[..lineEnd];
         var process = int.TryParse(text, CultureInfo.InvariantCulture, out var id)
             ? Libc.OpenProcess(id, flags: 0)
             : -1;

@@ -20,6 +20,7 @@ internal static class Prologue
     /// </param>
     public static ChildSpec Before(ChildSpec spec, string lines, params string[] values)
     {
+        // If the child already has a prologue, prepend to its script. Its first three arguments are "-c", script, $0.
         if (spec.Arguments is ["-c", var later, Shell, ..])
             return spec with { Arguments = ["-c", $"{lines}\n{later}", Shell, .. values, .. spec.Arguments.Skip(3)] };
         spec = ProtectVariables(spec);
@@ -39,9 +40,10 @@ internal static class Prologue
             : result;
 
     /// <summary>
-    /// dash drops a variable whose name it does not accept, such as <c>OCF_RESKEY_data-dir</c>. Each of these passes
-    /// the shell as the value of a carrier variable, and <c>env</c> restores it. <c>env -S</c> expands the carriers
-    /// itself, so no value appears on a command line, where every user could read it.
+    /// Carries environment variables past the shell, because dash drops one whose name it does not accept, such as
+    /// <c>OCF_RESKEY_data-dir</c>. Each such <c>NAME=value</c> becomes the value of a carrier variable, and <c>env</c>
+    /// restores it. <c>env -S</c> expands the carriers itself, so no value appears on a command line, where every user
+    /// could read it.
     /// </summary>
     private static ChildSpec ProtectVariables(ChildSpec spec)
     {

@@ -20,8 +20,12 @@ internal sealed class RunningChild
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private const int BusyAttempts = 50;
+    private const int MaxWaitMilliseconds = 60_000;
+    private const int MaxReadsPerDrain = 16;
 
-    /// <summary>The value of <c>_signalled</c> once SIGKILL has been sent. It is 0 at first, and 1 after SIGTERM.</summary>
+    /// <summary>
+    /// The value of <c>_signalsSent</c> once SIGKILL has been sent. It is 0 at first, and 1 after SIGTERM.
+    /// </summary>
     private const int KillSent = 2;
 
     private readonly CappedOutput _output;
@@ -55,14 +59,16 @@ internal sealed class RunningChild
 
     public int Process => _process;
 
-    /// <summary>Becomes readable when the process has exited.</summary>
+    /// <summary>A pidfd, which becomes readable when the process has exited.</summary>
     public int Handle { get; }
 
     /// <summary>The pipe to the child's standard input, or -1 once all input has been written.</summary>
     public int Input { get; private set; }
 
+    /// <summary>The pipe from the child's standard output, or -1 once it is closed.</summary>
     public int Output { get; private set; }
 
+    /// <summary>The pipe from the child's standard error, or -1 once it is closed.</summary>
     public int Error { get; private set; }
 
     /// <summary>Starts the child. On failure returns null and sets the reason.</summary>
@@ -84,11 +90,13 @@ internal sealed class RunningChild
         var input = ends[0];
         var output = ends[3];
         var error = ends[5];
+        // The result is the process id, or a negative error number.
         var process = RetryWhileBusy(() => Spawn.Detached(spec.Launch, input, output, error));
         var handle = process > 0 ? Libc.OpenProcess(process, flags: 0) : -1;
         if (process > 0 && handle < 0)
         {
             reason = Marshal.GetLastPInvokeErrorMessage();
+            // Without a pidfd the exit cannot be polled, so kill the child's process group and reap the child.
             _ = Libc.Signal(-process, Libc.Kill);
             _ = Libc.Wait(process, out _, options: 0);
         }
@@ -127,7 +135,9 @@ internal sealed class RunningChild
     public int UntilDeadline()
     {
         var left = _deadline - _time.GetTimestamp();
-        return left <= 0 ? 0 : (int)Math.Min(60_000, left * 1000 / _time.TimestampFrequency + 1);
+        if (left <= 0) return 0;
+        var milliseconds = left * 1000 / _time.TimestampFrequency + 1;
+        return (int)Math.Min(MaxWaitMilliseconds, milliseconds);
     }
 
     /// <summary>
@@ -225,11 +235,11 @@ internal sealed class RunningChild
         Error = -1;
     }
 
-    /// <summary>Reads the available bytes without blocking. Returns false at the end of the file, or on an error.</summary>
+    /// <summary>Reads the available bytes without blocking. Returns false at end of file, or on an error.</summary>
     private static bool Drain(int descriptor, CappedOutput into, Span<byte> buffer)
     {
         // Bounded, so that a child that writes without end cannot starve the others.
-        for (var turn = 0; turn < 16; turn++)
+        for (var turn = 0; turn < MaxReadsPerDrain; turn++)
         {
             var count = Libc.Read(descriptor, buffer, (nuint)buffer.Length);
             if (count == 0) return false;

@@ -14,9 +14,11 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed partial class ChildProcess
 {
-    private const int NoProgramFormat = 8;
-    private const int Interrupted = 4;
-    private const int CloseOnExec = 0x80000;
+    private const int NoProgramFormat = 8; // ENOEXEC
+    private const int Interrupted = 4; // EINTR
+    private const int CloseOnExec = 0x80000; // O_CLOEXEC
+
+    /// <summary>The bits of a wait status that hold the terminating signal. The exit code is its second byte.</summary>
     private const int SignalBits = 0x7f;
 
     private readonly int _id;
@@ -40,11 +42,15 @@ internal sealed partial class ChildProcess
     /// <summary>Whether a signal ended the process.</summary>
     public bool WasKilled => HasExited && (_status.Result & SignalBits) != 0;
 
-    /// <summary>Runs a command to its end, as a shell would.</summary>
+    /// <summary>Runs a command to its end, as a shell would, and returns its exit code.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
-    public static int Run(params string[] command) => ExitCodeOf(Collect(Start(Launch.Of(command))).Status);
+    public static int Run(params string[] command)
+    {
+        var id = Start(Launch.Of(command));
+        return ExitCodeOf(Collect(id).Status);
+    }
 
-    /// <summary>See <see cref="Spawn.Attached"/>.</summary>
+    /// <summary>Starts a child that shares this process's terminal. See <see cref="Spawn.Attached"/>.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
     public static ChildProcess Attached(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
         new(Start(launch, descriptors));
@@ -58,7 +64,7 @@ internal sealed partial class ChildProcess
         using (read) return Attached(launch, (NumberOf(read), 0));
     }
 
-    /// <summary>See <see cref="Spawn.Detached"/>. Its input is empty.</summary>
+    /// <summary>Starts a child in a new session, with empty input. See <see cref="Spawn.Detached"/>.</summary>
     /// <exception cref="IOException">It cannot be started.</exception>
     public static ChildProcess Detached(Launch launch, out Stream output, out Stream error)
     {
@@ -78,7 +84,10 @@ internal sealed partial class ChildProcess
     public static int Start(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
         Start(launch, each => Spawn.Attached(each, descriptors));
 
-    /// <summary>Waits for the given child, or for any child if the argument is -1, and returns its id and wait status. If there is no such child, the id is negative and the status is that of a killed process.</summary>
+    /// <summary>
+    /// Waits for the given child, or for any child if the argument is -1, and returns its id and wait status. If there
+    /// is no such child, the id is negative and the status is that of a killed process.
+    /// </summary>
     public static (int Id, int Status) Collect(int child)
     {
         while (true)
@@ -94,8 +103,11 @@ internal sealed partial class ChildProcess
     /// Converts a wait status to an exit code as a shell does: 128 plus the signal number if a signal ended the
     /// process.
     /// </summary>
-    public static int ExitCodeOf(int status) =>
-        (status & SignalBits) is not 0 and var signal ? 128 + signal : status >> 8 & 0xff;
+    public static int ExitCodeOf(int status)
+    {
+        var signal = status & SignalBits;
+        return signal != 0 ? 128 + signal : (status >> 8) & 0xff;
+    }
 
     /// <summary>
     /// Opens a pipe whose ends are close-on-exec, so that a program inherits one only if it is passed explicitly.
@@ -109,7 +121,7 @@ internal sealed partial class ChildProcess
 
     public static int NumberOf(SafeHandle descriptor) => (int)descriptor.DangerousGetHandle();
 
-    /// <returns>Its exit code.</returns>
+    /// <summary>Waits for the process to exit, and returns its exit code.</summary>
     public async Task<int> WaitAsync(CancellationToken cancellation) =>
         ExitCodeOf(await _status.WaitAsync(cancellation).ConfigureAwait(false));
 

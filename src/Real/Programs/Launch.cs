@@ -15,7 +15,9 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
     /// <summary>The program's <c>argv[0]</c>, or null to use its path.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Looks a command up as a shell would. Its environment is that of this process, plus the given variables.</summary>
+    /// <summary>
+    /// Looks a command up as a shell would. Its environment is that of this process, plus the given variables.
+    /// </summary>
     /// <exception cref="IOException">There is no such program.</exception>
     public static Launch Of(IReadOnlyList<string> command, params (string Name, string Value)[] variables)
     {
@@ -25,16 +27,19 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
         return new Launch(Find(command[0]), [.. command.Skip(1)], lines) { Name = command[0] };
     }
 
-    /// <summary>A name with a slash is a path. Any other is the first executable file of that name in PATH.</summary>
+    /// <summary>
+    /// Returns the path of a program. A name with a slash is a path already. Any other name stands for the first
+    /// executable file of that name in PATH.
+    /// </summary>
     /// <exception cref="IOException">There is no such program.</exception>
     public static string Find(string name)
     {
         var folders = (System.Environment.GetEnvironmentVariable("PATH") ?? DefaultPath).Split(':');
+        // An empty entry in PATH means the working directory.
         var paths = name.Contains('/') ? [name] : Array.ConvertAll(folders, at => $"{(at == "" ? "." : at)}/{name}");
         if (Array.Find(paths, IsExecutable) is { } found) return found;
-        var why = Array.Find(paths, System.IO.Path.Exists) is { } other ? $"{other} is no executable file"
-            : name.Contains('/') ? "there is no such file"
-            : "it is not in PATH";
+        var why = name.Contains('/') ? "there is no such file" : "it is not in PATH";
+        if (Array.Find(paths, System.IO.Path.Exists) is { } other) why = $"{other} is no executable file";
         throw new IOException($"{name} cannot be run: {why}");
     }
 
@@ -43,7 +48,7 @@ internal sealed partial record Launch(string Path, IReadOnlyList<string> Argumen
     /// </summary>
     private static bool IsExecutable(string path)
     {
-        const int execute = 1;
+        const int execute = 1; // X_OK
         return Access(path, execute) == 0 && !Directory.Exists(path);
     }
 

@@ -16,6 +16,7 @@ internal static partial class PlainText
     /// <summary>Removes control characters, except line breaks and tabs.</summary>
     public static string Clean(string text) => Controls().Replace(text, "");
 
+    /// <summary>Removes control characters, and turns line breaks and tabs into spaces.</summary>
     public static string Line(string text) => Clean(text).Replace('\n', ' ').Replace('\t', ' ');
 
     /// <summary>

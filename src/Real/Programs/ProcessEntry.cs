@@ -10,8 +10,10 @@ namespace Ocf.Real;
 /// <summary>
 /// A live process, as <c>/proc</c> shows it. Its id and start time together identify it even if the id is reused.
 /// </summary>
+/// <param name="Start">The start time, in clock ticks since the machine booted.</param>
 internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulong Start)
 {
+    /// <summary>The number of SIGKILL.</summary>
     public const int Kill = 9;
 
     /// <summary>Whether the process is in its terminal's foreground group, which receives Ctrl-C.</summary>
@@ -32,16 +34,20 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
         }
     }
 
-    /// <summary>Reads a line of <c>stat</c>, whose second field is a name in brackets with anything inside.</summary>
+    /// <summary>
+    /// Parses the line in <c>/proc/PID/stat</c>, whose second field is a name in parentheses that may contain any
+    /// character. Returns null if the line is incomplete or the process has exited.
+    /// </summary>
     public static ProcessEntry? Parse(string line)
     {
         var open = line.IndexOf('(');
         var close = line.LastIndexOf(')');
         if (open < 1 || close < open) return null;
-        // The fields after the name: 0 is the state, 1 the parent, 2 the process group, 3 the session, 5 the terminal's foreground group, 17 the number of threads, and 19 the start time.
+        // The fields after the name: 0 is the state, 1 the parent, 2 the process group, 3 the session, 5 the terminal's
+        // foreground group, 17 the number of threads, and 19 the start time.
         var fields = line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (fields.Length < 20) return null;
-        // A process whose first thread has ended looks dead, while its other threads run.
+        // A process whose first thread has ended is shown as a zombie (Z) or dead (X) even while its other threads run.
         var hasExited = fields[0] is "Z" or "X" && Number(fields[17]) <= 1;
         if (hasExited) return null;
         var start = ulong.Parse(fields[19], CultureInfo.InvariantCulture);
@@ -60,8 +66,11 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
         List<ProcessEntry> all = [];
         if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return all;
         foreach (var folder in Directory.GetDirectories("/proc"))
-            if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id) && Find(id) is { } one)
-                all.Add(one);
+        {
+            if (!int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id)) continue;
+            if (Find(id) is { } one) all.Add(one);
+        }
+
         return all;
     }
 
@@ -73,6 +82,7 @@ internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulo
     {
         var children = All().Where(each => each.Start >= since).ToLookup(each => each.Parent, each => each.Id);
         List<int> below = [.. children[ancestor]];
+        // Breadth-first search: the list grows while it is traversed.
         for (var i = 0; i < below.Count; i++) below.AddRange(children[below[i]].Where(each => each != ancestor));
         return below;
     }

@@ -11,7 +11,7 @@ namespace Ocf.Real;
 /// Starts programs with <c>posix_spawn</c>. .NET's <c>Process</c> class is not used, because it leaves SIGPIPE ignored
 /// in the child, gives it no process group to kill, and searches the working directory before PATH.
 /// </summary>
-/// <remarks>No client may use the node's assembly, so <c>Ocf.Client</c> compiles this folder too.</remarks>
+/// <remarks>Clients must not depend on the node's assembly, so <c>Ocf.Client</c> compiles this folder too.</remarks>
 internal static unsafe partial class Spawn
 {
     // Room for the C library's opaque structures, which are below 400 bytes on all of its platforms.
@@ -58,6 +58,7 @@ internal static unsafe partial class Spawn
         return Start(launch, actions, flags: 0, ~TerminalSignals);
     }
 
+    /// <summary>Calls <c>posix_spawn</c>, and destroys the file actions afterwards.</summary>
     /// <param name="defaults">A bit mask of the signals that get their default action in the child.</param>
     private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
     {
@@ -72,7 +73,8 @@ internal static unsafe partial class Spawn
             SetFlags(attributes, (short)(flags | DefaultSignals));
             // The set is still empty here, so the child starts with no signal blocked.
             SetMask(attributes, signals);
-            // Avoid sigfillset: it leaves out two signals, which the C library would then ignore in the child.
+            // Set the bits directly. sigfillset would leave out two signals, which the C library would then ignore in
+            // the child.
             signals[0] = defaults;
             SetDefaults(attributes, signals);
             var failure = StartNative(
@@ -95,10 +97,12 @@ internal static unsafe partial class Spawn
     /// </summary>
     private static void KeepExitCodes()
     {
-        const nint ignored = 1;
+        const nint ignored = 1; // SIG_IGN. A handler of 0 is SIG_DFL.
+        // A struct sigaction, whose first field is the handler.
         var action = stackalloc nint[OpaqueSize / sizeof(nint)];
-        if (Environment.ProcessId == 1 || (ReadAction(ChildEnded, next: 0, action) == 0 && action[0] == ignored))
-            SetHandler(ChildEnded, handler: 0);
+        var wouldLoseExitCodes = Environment.ProcessId == 1
+            || (ReadAction(ChildEnded, next: 0, action) == 0 && action[0] == ignored);
+        if (wouldLoseExitCodes) SetHandler(ChildEnded, handler: 0);
     }
 
     [LibraryImport("libc", EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]

@@ -18,6 +18,7 @@ internal sealed class GuardedLog(string path) : IDisposable
     /// <exception cref="IOException">Another process serves the file, or it has other content.</exception>
     public async Task RecoverAsync()
     {
+        // A length of 0 locks the whole file.
         if (OperatingSystem.IsLinux()) _file.Lock(0, 0);
         var lines = new LineReader(_file, MaxLine);
         var length = 0L;
@@ -39,6 +40,7 @@ internal sealed class GuardedLog(string path) : IDisposable
         DurableFile.SyncEntry(path);
     }
 
+    /// <summary>Handles one request, and appends it to the file if the guard accepts it.</summary>
     /// <returns><c>ok</c> and the state, once the request is durable; or <c>refused:</c> and the reason.</returns>
     /// <exception cref="IOException">It is not known whether the request was carried out.</exception>
     public string Ask(byte[] line)

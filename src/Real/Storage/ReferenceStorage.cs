@@ -12,7 +12,7 @@ public static class ReferenceStorage
 {
     private const int MaxUsers = 64;
 
-    /// <summary>Serves until it is cancelled.</summary>
+    /// <summary>Serves the storage in the given file, on the socket <c>FILE.sock</c>, until cancelled.</summary>
     /// <exception cref="IOException">The file cannot be used.</exception>
     /// <exception cref="SocketException">The socket cannot be made.</exception>
     public static async Task ServeAsync(string file, CancellationToken stop)
@@ -21,17 +21,20 @@ public static class ReferenceStorage
         await log.RecoverAsync().ConfigureAwait(false);
         // This process holds the file's lock, so an existing socket belongs to a dead server.
         using var listener = new UnixListener(SocketOf(file));
-        // Each of these loops serves one connection at a time.
-        await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(async _ =>
+        await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(_ => RunWorkerAsync())).ConfigureAwait(false);
+
+        // Each worker serves one connection at a time, which limits the number of open connections.
+        async Task RunWorkerAsync()
         {
             while (true)
             {
                 var accepted = await listener.AcceptAsync(stop).ConfigureAwait(false);
                 await AnswerAsync(accepted, log, stop).ConfigureAwait(false);
             }
-        })).ConfigureAwait(false);
+        }
     }
 
+    /// <summary>Sends one request to the server of the given file, and waits for its answer.</summary>
     /// <returns>The answer; null if the server ended first, so that the outcome is not known.</returns>
     /// <exception cref="SocketException">No server is serving that file.</exception>
     public static async Task<string?> AskAsync(string file, string request, CancellationToken stop)

@@ -32,7 +32,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
 
     public static string PathOf(string socket) => socket + ".notes";
 
-    /// <summary>Replaces the file if the note is complete (<c>IsWhole</c>), and otherwise appends the note to it.</summary>
+    /// <summary>Replaces the file if the note is complete (<c>IsWhole</c>), and otherwise appends the note.</summary>
     public void Write(BootNote note)
     {
         try
@@ -51,7 +51,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            // Delete the notes: they have missed a change, and would override the store.
+            // Delete the notes: they now lack a change, and at the next start would override the store's newer records.
             if (_file is not null) Delete(_file.Name);
             Dispose();
             Forget();
@@ -59,6 +59,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
         }
     }
 
+    /// <summary>Deletes the file of notes.</summary>
     public void Forget() => Delete(_path);
 
     public void Dispose()
@@ -92,6 +93,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
         {
             using var file = File.OpenRead(_path);
             using var input = new BinaryReader(file);
+            // Ask for the owner of the open descriptor, because the path may name another file by now.
             var owner = Libc.OwnerOf($"/proc/self/fd/{file.SafeFileHandle.DangerousGetHandle()}");
             if (owner?.User != Libc.EffectiveUser() || input.ReadString() != _boot) return [];
             List<Record> records = [];

@@ -22,7 +22,8 @@ public sealed class FileDisk : IDisk, IDisposable
     private readonly Action<long> _durable;
     private readonly WireWriter _writer = new();
     private readonly Thread _thread;
-    // Changes are collected in the first list, while the disk's thread writes the second. The thread swaps them for each batch.
+    // Changes are collected in the first list, while the disk's thread writes the second. The thread swaps the lists
+    // for each batch.
     private List<StoreChange> _waiting = [];
     private List<StoreChange> _writing = [];
     private long _waitingBytes;
@@ -121,12 +122,16 @@ public sealed class FileDisk : IDisk, IDisposable
         foreach (var stored in _files.Records.Changes)
         {
             if (codec.DecodeRecord(stored.Bytes) is not { } record)
+            {
+                var isBuiltIn = stored.Key.Tag / WireForm.FamilySize < ComponentKind.FirstPluginFamily;
+                var remedy = isBuiltIn
+                    ? "it was written by a newer one, run that"
+                    : "it belongs to a plug-in: name that under 'components' again, or install the newer version "
+                        + "that wrote it";
                 throw new StoreFault(
-                    $"{directory}: holds a record of kind {stored.Key.Tag} that this program cannot read; " +
-                    (stored.Key.Tag / WireForm.FamilySize < ComponentKind.FirstPluginFamily
-                        ? "it was written by a newer one, run that"
-                        : "it belongs to a plug-in: name that under 'components' again, or install the newer version "
-                            + "that wrote it"));
+                    $"{directory}: holds a record of kind {stored.Key.Tag} that this program cannot read; " + remedy);
+            }
+
             records.Add(record);
         }
 

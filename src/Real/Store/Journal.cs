@@ -22,8 +22,13 @@ internal static class Journal
     public const int HeaderLength = 16;
     public const int BatchHeader = 20;
     private const ulong Magic = 0x0a_65_72_6f_74_73_46_4f;
+
+    /// <summary>The first four bytes of every batch, by which a batch can be found behind a damaged area.</summary>
     private const uint Mark = 0x8d_b7_ba_c4;
+
+    /// <summary>The value of a change's length field that marks a deletion.</summary>
     private const int Deletion = -1;
+
     private const int Sector = 512;
 
     public static byte[] Header()
@@ -38,6 +43,7 @@ internal static class Journal
     public static void WriteBatch(MemoryStream target, long number, IEnumerable<StoreChange> changes)
     {
         var start = (int)target.Position;
+        // Reserve room for the batch header. It is filled in below, once the length and checksum are known.
         Span<byte> fixedPart = stackalloc byte[BatchHeader];
         target.Write(fixedPart);
         Span<byte> head = stackalloc byte[StoreChange.HeaderLength];
@@ -100,7 +106,8 @@ internal static class Journal
     {
         if (rest.Length < BatchHeader) return false;
         var length = BinaryPrimitives.ReadInt32LittleEndian(rest[4..]);
-        // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark or the length is damaged), or the mark and the length are valid (so the damage is behind them).
+        // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark
+        // or the length is damaged), or the mark and the length are valid (so the damage is behind them).
         var isCrcRight = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
         var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == Mark
             && length >= BatchHeader && length <= rest.Length;
@@ -169,16 +176,18 @@ internal static class Journal
         var key = new RecordKey(
             BinaryPrimitives.ReadInt32LittleEndian(rest), BinaryPrimitives.ReadUInt64LittleEndian(rest[4..]));
         var length = BinaryPrimitives.ReadInt32LittleEndian(rest[12..]);
-        var size = length == Deletion ? sizeof(ulong) : length;
+        var isDeletion = length == Deletion;
+        var size = isDeletion ? sizeof(ulong) : length;
         rest = rest[StoreChange.HeaderLength..];
         if (size < 0 || size > rest.Length) return false;
-        var last = length == Deletion ? BinaryPrimitives.ReadUInt64LittleEndian(rest) : key.Key;
-        change = new StoreChange(key, last, length == Deletion ? null : rest[..size].ToArray());
+        var last = isDeletion ? BinaryPrimitives.ReadUInt64LittleEndian(rest) : key.Key;
+        change = new StoreChange(key, last, isDeletion ? null : rest[..size].ToArray());
         rest = rest[size..];
         return key.Key <= last;
     }
 }
 
+/// <summary>The changes that one fsync made durable. <c>Length</c> is in bytes, and includes the header.</summary>
 internal readonly record struct JournalBatch(long Number, int Length, List<StoreChange> Changes);
 
 /// <summary>The decoded content of a journal or snapshot file.</summary>

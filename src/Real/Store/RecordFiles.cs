@@ -56,9 +56,11 @@ internal sealed class RecordFiles : IDisposable
             if (version != Journal.Version) Migrate(migration);
             // Rewrite the journal. A batch whose sync failed or never ran is read from the page cache like any other,
             // so only a fresh copy is known to be on the disk.
-            if (version != Journal.Version || journal.Version != version
-                || !TryStartJournal(bytes.AsSpan(0, journal.GoodLength), Reserve.Ahead))
+            var isCurrentFormat = version == Journal.Version && journal.Version == version;
+            var isRewritten = isCurrentFormat && TryStartJournal(bytes.AsSpan(0, journal.GoodLength), Reserve.Ahead);
+            if (!isRewritten)
             {
+                // The format is old, or there is no space for a copy. Write a snapshot and start an empty journal.
                 WriteSnapshot();
                 if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) StartJournal(Journal.Header(), ahead: 0);
             }
@@ -84,18 +86,20 @@ internal sealed class RecordFiles : IDisposable
     {
         var journal = _journal ?? throw new StoreFault($"{Log}: closed");
         _buffer.SetLength(0);
-        Journal.WriteBatch(_buffer, ++_batch, changes);
+        _batch++;
+        Journal.WriteBatch(_buffer, _batch, changes);
         var end = journal.Position + _buffer.Length;
         // Keep Reserve.Ahead bytes preallocated beyond the end of the journal, topping up once an eighth has been used.
-        if (_allocated - end < Reserve.Ahead * 7 / 8
-            && FileSpace.TryAllocate(journal.SafeFileHandle, Log, _allocated, end + Reserve.Ahead))
+        var needsTopUp = _allocated - end < Reserve.Ahead * 7 / 8;
+        if (needsTopUp && FileSpace.TryAllocate(journal.SafeFileHandle, Log, _allocated, end + Reserve.Ahead))
             _allocated = end + Reserve.Ahead;
         // If the batch does not fit into the preallocated blocks, release the reserve for the duration of the write.
         using (end > _allocated ? Reserve.Lend(isNeeded: true) : default)
             DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
         _allocated = Math.Max(_allocated, end);
         foreach (var change in changes) _records.Apply(change);
-        // A new journal reuses the blocks of the old one, so the store can run indefinitely on a disk that stays full.
+        // If topping up has kept failing, fold. A new journal reuses the blocks of the old one, so the store can run
+        // indefinitely on a disk that stays full.
         var isShort = _allocated - end < Reserve.Ahead * 3 / 4;
         var shouldFold = end >= _foldAt && (isShort || IsWorthCompacting(end));
         if (shouldFold) Fold(isShort);
@@ -128,7 +132,10 @@ internal sealed class RecordFiles : IDisposable
         if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) OpenJournal();
     }
 
-    /// <summary>Whether the files have outgrown the live records, and can be compacted without the reserve. The reserve is not released just to compact, because another program may take the space each time.</summary>
+    /// <summary>
+    /// Whether the files have outgrown the live records, and can be compacted without the reserve. The reserve is not
+    /// released just to compact, because another program may take the space each time.
+    /// </summary>
     private bool IsWorthCompacting(long journalLength) =>
         _records.IsOutgrownBy(_snapshotLength + journalLength) && !Reserve.IsNeeded;
 
@@ -155,6 +162,7 @@ internal sealed class RecordFiles : IDisposable
         return content.Version;
     }
 
+    /// <summary>Converts the records in memory from format 1, and keeps a copy of both old files.</summary>
     private void Migrate(StoreMigration? migration)
     {
         _records = migration?.Convert(_directory, _records)
@@ -177,6 +185,7 @@ internal sealed class RecordFiles : IDisposable
         }
     }
 
+    /// <summary>Replaces the journal by the content, with <paramref name="ahead"/> more bytes preallocated.</summary>
     private void StartJournal(ReadOnlySpan<byte> content, long ahead)
     {
         using (var previous = _journal)
@@ -199,6 +208,7 @@ internal sealed class RecordFiles : IDisposable
 
     private void ApplyNextBatch(in JournalBatch batch)
     {
+        // Skip a batch that the snapshot already contains.
         if (batch.Number <= _batch) return;
         if (batch.Number != _batch + 1)
             throw new StoreFault($"{Log}: batch {batch.Number} follows batch {_batch}: a part of the store is missing");

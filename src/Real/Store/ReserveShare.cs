@@ -25,17 +25,23 @@ internal sealed class ReserveShare(string folder, int first)
             _bytes = 0;
             _inodes = 0;
         }
+
         if (_inodes == Inodes && _bytes >= wanted) return;
         Directory.CreateDirectory(folder);
         using var file = File.OpenHandle(FileOf(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
         _bytes = Math.Max(_bytes, Libc.AllocatedBytesOf(FileOf(0)));
-        // Try to allocate everything at once. If that fails, take as much as possible in small steps.
+        // Try to allocate everything at once. If that fails, allocate as much as possible in small steps.
         if (FileSpace.TryAllocate(file, folder, _bytes, wanted)) _bytes = Math.Max(_bytes, wanted);
-        while (_bytes < wanted && FileSpace.TryAllocate(file, folder, _bytes, _bytes + wanted / Steps))
-            _bytes += wanted / Steps;
-        for (_inodes = Math.Max(1, _inodes); _inodes < Inodes; _inodes++)
-            if (!File.Exists(FileOf(_inodes)))
-                File.Create(FileOf(_inodes)).Dispose();
+        var stepBytes = wanted / Steps;
+        while (_bytes < wanted && FileSpace.TryAllocate(file, folder, _bytes, _bytes + stepBytes)) _bytes += stepBytes;
+
+        // The first file exists by now. The others are empty, and reserve only their inodes.
+        _inodes = Math.Max(1, _inodes);
+        while (_inodes < Inodes)
+        {
+            if (!File.Exists(FileOf(_inodes))) File.Create(FileOf(_inodes)).Dispose();
+            _inodes++;
+        }
     }
 
     public void Release()

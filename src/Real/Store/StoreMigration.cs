@@ -27,6 +27,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
     /// <summary>What was converted, for the log; empty if nothing was.</summary>
     public IReadOnlyList<string> Report => _report;
 
+    /// <summary>Returns the converted records, and describes the conversion in <see cref="Report"/>.</summary>
     /// <exception cref="StoreFault">A record is not one of format 1.</exception>
     public StoredRecords Convert(string directory, StoredRecords old)
     {
@@ -82,17 +83,19 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
         Took: new TimeSpan(reader.Int()),
         Text: reader.Text(MaxText));
 
+    /// <summary>Reads the operator's commands for resources, and drops those for unknown positions.</summary>
     private List<GroupOverride> ReadOverrides(ref WireReader reader)
     {
         List<GroupOverride> overrides = [];
         for (var left = reader.UpTo(MaxOverrides); left > 0; left--)
         {
             var place = (int)reader.UpTo(int.MaxValue - 1);
+            // Whether the operator wants the resource to run: 0 means not set, 1 no, and 2 yes.
             bool? isWanted = reader.UpTo(2) switch { 0 => null, 1 => false, _ => true };
             var movedTo = reader.Packed<NodeSet>();
             var id = configuration.Groups.ElementAtOrDefault(place)?.Id;
-            _report.Add($"the operator's decision about resource {place + 1} of the cluster file "
-                + (id is null ? "is dropped, because the file has fewer resources" : $"applies to {id}"));
+            var outcome = id is null ? "is dropped, because the file has fewer resources" : $"applies to {id}";
+            _report.Add($"the operator's decision about resource {place + 1} of the cluster file " + outcome);
             if (id is not null) overrides.Add(new GroupOverride(id, isWanted, movedTo.IsEmpty ? null : movedTo.Lowest));
         }
 

@@ -21,10 +21,8 @@ internal sealed class StoreReserve(string directory)
     private volatile bool _isJournalSpent;
     private DiskMeasured? _last;
 
-    /// <summary>How many bytes the journal preallocates beyond its end: a 32nd of the file system, within limits.</summary>
-    public long Ahead { get; } = FileSpace.Of(directory).Bytes is > 0 and var bytes
-        ? Math.Clamp(bytes / 32, DirectFile.BlockLength, DiskMeasured.ReserveBytes)
-        : DiskMeasured.ReserveBytes;
+    /// <summary>How many bytes the journal preallocates beyond its end.</summary>
+    public long Ahead { get; } = ChoosePreallocation(directory);
 
     /// <summary>
     /// Whether the file system has less free space, or fewer free inodes, than the reserve folder should hold.
@@ -38,7 +36,7 @@ internal sealed class StoreReserve(string directory)
     /// </summary>
     private long Wanted => Volatile.Read(ref _storeLength) + 2 * Ahead;
 
-    /// <summary>Records the size of the store, and whether half of the journal's preallocated space is used up.</summary>
+    /// <summary>Records the size of the store, and whether the journal has used half its preallocated space.</summary>
     /// <param name="left">The bytes that remain preallocated past the end of the journal.</param>
     public void OnWritten(long storeLength, long left)
     {
@@ -50,7 +48,7 @@ internal sealed class StoreReserve(string directory)
     public void OnClosed() => _isJournalSpent = false;
 
     /// <summary>Frees the folder's space if the file system has little else, until the result is disposed.</summary>
-    /// <param name="isNeeded">An allocation has failed already.</param>
+    /// <param name="isNeeded">True to free it in any case, because an allocation has already failed.</param>
     public Loan Lend(bool isNeeded = false) => isNeeded || IsNeeded ? Release(_forStore, _forFiles) : default;
 
     /// <summary>
@@ -68,14 +66,19 @@ internal sealed class StoreReserve(string directory)
     }
 
     /// <summary>
-    /// Refills the reserve, and then measures the file system. Returns null if it does not report its space.
+    /// Refills the reserve, and then measures the file system. Returns null if the file system reports no size.
     /// </summary>
     public DiskMeasured? Measure()
     {
         lock (_lock)
         {
-            // Do not measure during a loan, because the released space would count as free.
-            if (_borrowers > 0) return _last is not null && _isJournalSpent ? _last with { HasReserve = false } : _last;
+            // During a loan, repeat the last measurement, because the released space would count as free.
+            if (_borrowers > 0)
+            {
+                if (_last is not null && _isJournalSpent) return _last with { HasReserve = false };
+                return _last;
+            }
+
             Try(AllocateShares);
             var hasReserve = !_isJournalSpent && _forStore.HasHalfOf(Wanted - Ahead);
             _last = FileSpace.Of(directory) is { Bytes: > 0 } space
@@ -83,6 +86,15 @@ internal sealed class StoreReserve(string directory)
                 : null;
             return _last;
         }
+    }
+
+    /// <summary>Returns a 32nd of the file system's size, within limits, or the maximum if that is unknown.</summary>
+    private static long ChoosePreallocation(string storeDirectory)
+    {
+        var bytes = FileSpace.Of(storeDirectory).Bytes;
+        return bytes > 0
+            ? Math.Clamp(bytes / 32, DirectFile.BlockLength, DiskMeasured.ReserveBytes)
+            : DiskMeasured.ReserveBytes;
     }
 
     /// <summary>

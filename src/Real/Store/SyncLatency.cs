@@ -7,6 +7,7 @@ internal sealed class SyncLatency
 {
     private static readonly int[] BoundsMilliseconds = [1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
 
+    // The last element counts the samples above the highest bound.
     private readonly long[] _counts = new long[BoundsMilliseconds.Length + 1];
     private long _sumTicks;
     private long _lastTicks;
@@ -31,6 +32,8 @@ internal sealed class SyncLatency
             if (i < buckets.Length) buckets[i] = new(TimeSpan.FromMilliseconds(BoundsMilliseconds[i]), count);
         }
 
-        return new(count, new(Volatile.Read(ref _sumTicks)), new(Volatile.Read(ref _lastTicks)), buckets);
+        var sum = new TimeSpan(Volatile.Read(ref _sumTicks));
+        var last = new TimeSpan(Volatile.Read(ref _lastTicks));
+        return new LatencySummary(count, sum, last, buckets);
     }
 }

@@ -45,19 +45,28 @@ internal sealed class ArbiterClient(
     // go to the next connection, because failing them would report a lost arbiter at each key rotation.
     private bool _reconnects;
 
-    // Only the single running connection task uses these fields.
+    // The remaining fields are written only by the single running connection task.
+    // The address at which the arbiter last passed authentication, and the address of the latest TCP connection.
     private IPAddress? _proven = memory.LastOf(arbiter);
     private IPAddress? _connected;
+
+    // The TLS identity that the arbiter last accepted from this node.
     private TlsIdentity? _accepted;
 
     // Set if the last handshake failed, because the last good address may now belong to another machine.
     private bool _isDoubted;
+
+    // The cluster key that the last accepted hello announced.
     private volatile ClusterKey? _introduced;
 
-    /// <summary>Whether the arbiter has accepted a hello that announced the current key. The hello also tells it whether a previous key is still in use.</summary>
+    /// <summary>
+    /// Whether the arbiter has accepted a hello that announced the current key. The hello also tells it whether a
+    /// previous key is still in use.
+    /// </summary>
     public bool HasPresentKey => ReferenceEquals(_introduced, key());
 
-    /// <returns>The answer, or why there is none.</returns>
+    /// <summary>Sends a request, and connects first if necessary.</summary>
+    /// <returns>The answer and an empty text, or null and the reason why there is no answer.</returns>
     public async Task<(Message? Message, string Fault)> AskAsync(Message request)
     {
         var answer = new TaskCompletionSource<byte[]>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -84,6 +93,7 @@ internal sealed class ArbiterClient(
 
     public void Dispose() => _ended.Cancel();
 
+    /// <summary>Runs one connection until it ends. Then either reconnects, or fails all pending requests.</summary>
     private async Task RunAsync()
     {
         string reason;
@@ -102,12 +112,18 @@ internal sealed class ArbiterClient(
             _open = null;
             _isRunning = _reconnects;
             _reconnects = false;
-            if (_isRunning) _ = Task.Run(RunAsync);
-            while (!_isRunning && _pending.TryDequeue(out var lost))
+            if (_isRunning)
+            {
+                _ = Task.Run(RunAsync);
+                return;
+            }
+
+            while (_pending.TryDequeue(out var lost))
                 lost.Answer.SetResult(ArbiterFrames.Encode(message: null, reason));
         }
     }
 
+    /// <summary>Connects, sends the pending requests, and receives answers. Returns why the connection ended.</summary>
     private async Task<string> ExchangeAsync(ClusterKey present)
     {
         using var connection = await AuthenticateAsync(present).ConfigureAwait(false);
@@ -142,8 +158,10 @@ internal sealed class ArbiterClient(
         var own = TlsIdentity.Of(present);
         var hello = new ArbiterHello(present.Name, self, own.Fingerprint, present.Former is not null);
         var (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
-        // If the current key was refused, try the previous key and the last accepted one. A hello over such a connection introduces the current key, which is then tried again.
-        foreach (var earlier in new[] { present.Former is { } previous ? TlsIdentity.Of(previous) : null, _accepted })
+        // If the current key was refused, try the previous key and the last accepted one. A hello over such a
+        // connection introduces the current key, which is then tried again.
+        var previousIdentity = present.Former is { } previous ? TlsIdentity.Of(previous) : null;
+        foreach (var earlier in new[] { previousIdentity, _accepted })
         {
             if (connection is not null || earlier is null || earlier.Fingerprint == own.Fingerprint) continue;
             var introduction = await GreetAsync(earlier, hello).ConfigureAwait(false);
@@ -159,7 +177,7 @@ internal sealed class ArbiterClient(
         return connection;
     }
 
-    /// <summary>Connects, sends the hello, and returns the connection, or null and the arbiter's reason to refuse.</summary>
+    /// <summary>Connects and sends the hello. Returns the connection, or null and why the arbiter refused.</summary>
     private async Task<(ArbiterConnection? Connection, string Refusal)> GreetAsync(TlsIdentity own, ArbiterHello hello)
     {
         var connection = new ArbiterConnection(await ConnectAsync().ConfigureAwait(false), time);
@@ -210,7 +228,9 @@ internal sealed class ArbiterClient(
         throw new IOException(reason);
     }
 
-    /// <summary>Yields the addresses to try. The last good one comes first, or last if its handshake has just failed.</summary>
+    /// <summary>
+    /// Yields the addresses to try. The last good one comes first, or last if its handshake has just failed.
+    /// </summary>
     private async IAsyncEnumerable<IPAddress> AddressesAsync()
     {
         if (_proven is not null && !_isDoubted) yield return _proven;

@@ -41,6 +41,7 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
     public static bool IsFault(Exception fault) => fault is IOException or SocketException or AuthenticationException
         or CryptographicException or OperationCanceledException;
 
+    /// <summary>Performs the TLS handshake as the server, which is the arbiter's side.</summary>
     /// <returns>The fingerprint of the key that the peer has proved to hold. The caller authorises it.</returns>
     public async Task<string> AcceptAsync(TlsIdentity own)
     {
@@ -59,6 +60,7 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
         return TlsIdentity.FingerprintOf(_stream.RemoteCertificate);
     }
 
+    /// <summary>Performs the TLS handshake as the client, which is the node's side.</summary>
     /// <param name="pinned">The fingerprint that the arbiter must have.</param>
     public Task ConnectAsync(TlsIdentity own, string pinned)
     {
@@ -76,10 +78,11 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
         return _stream.AuthenticateAsClientAsync(options, _closed.Token);
     }
 
-    /// <summary>Closes the connection unless the result is disposed of in time.</summary>
+    /// <summary>Starts a timer that closes the connection, unless the caller disposes of the timer in time.</summary>
     public ITimer Limit(TimeSpan timeout) => time.CreateTimer(
         _ => Close($"no answer for {timeout.TotalSeconds} s"), null, timeout, Timeout.InfiniteTimeSpan);
 
+    /// <summary>Reads one frame, and returns its content without the length prefix.</summary>
     public async Task<byte[]> ReadAsync()
     {
         var header = new byte[sizeof(uint)];
@@ -135,9 +138,12 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
     /// </summary>
     public void Close(string reason)
     {
-        if (Interlocked.CompareExchange(ref _reason, reason, null) is null) _ = _closed.CancelAsync();
+        // Only the first reason counts.
+        var isFirstClose = Interlocked.CompareExchange(ref _reason, reason, null) is null;
+        if (isFirstClose) _ = _closed.CancelAsync();
     }
 
+    /// <summary>Returns the reason given to <see cref="Close"/>, or else a description of the exception.</summary>
     public string ReasonOf(Exception fault) =>
         _reason ?? (fault is EndOfStreamException ? "the connection was closed" : fault.GetBaseException().Message);
 

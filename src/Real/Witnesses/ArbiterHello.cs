@@ -6,14 +6,15 @@ namespace Ocf.Real;
 
 /// <summary>A node's first frame. The arbiter answers with an empty frame, or with its reason to refuse.</summary>
 /// <param name="Fingerprint">
-/// The fingerprint of the cluster's current key. If the connection was authenticated with a former key, this introduces
-/// its successor.
+/// The fingerprint of the cluster's current key. If the connection was authenticated with a previous key, this
+/// introduces its successor.
 /// </param>
-/// <param name="HasPreviousKey">Other nodes may still use the former key.</param>
+/// <param name="HasPreviousKey">Whether other nodes may still use the previous key.</param>
 internal sealed record ArbiterHello(string Cluster, NodeId Node, string Fingerprint, bool HasPreviousKey)
 {
     public const string Protocol = "ocf-arbiter/1";
 
+    /// <summary>Parses the frame, which is a line of five words as <see cref="ToFrame"/> writes it.</summary>
     /// <returns>Null if the frame is malformed. Extra words are ignored, so that later releases can add some.</returns>
     public static ArbiterHello? Parse(byte[] frame)
     {

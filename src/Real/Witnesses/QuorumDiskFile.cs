@@ -12,9 +12,10 @@ namespace Ocf.Real;
 /// <remarks>
 /// A block has a CRC (4 bytes) over the rest of its first 512 bytes, a length (4), the disk's identity (8), the
 /// content, and zeros. Numbers are little-endian. All data lies in one sector, so a write is atomic on every disk. The
-/// header's content is a magic text and the cluster's name.
+/// header's content is a magic text and the cluster's name. The identity is a random number that changes whenever the
+/// disk is erased; zero means that the disk is not initialised.
 /// </remarks>
-/// <param name="disk">Null to open the path for each request.</param>
+/// <param name="disk">An already open device, or null to open the path for each request.</param>
 internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? disk = null)
 {
     public const int MinBytes = 1 << 20;
@@ -45,9 +46,17 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         using var file = new DirectFile(path);
         var length = file.Open();
         if (length < MinBytes) throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
-        if (ReadHeader(file) is not { } header) CheckEmpty(file, length);
-        else if (!replaces)
-            throw new IOException($"{path} is the quorum disk of cluster {header.Cluster} already; --force erases it");
+        if (ReadHeader(file) is { } header)
+        {
+            if (!replaces)
+                throw new IOException(
+                    $"{path} is the quorum disk of cluster {header.Cluster} already; --force erases it");
+        }
+        else
+        {
+            CheckEmpty(file, length);
+        }
+
         // Write identity zero first, so that a running node cannot use the disk until all blocks are erased.
         Write(file, index: 0, identity: 0, Header);
         using var zeros = new AlignedBlocks(NodeSet.Capacity);
@@ -60,7 +69,7 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call) => DirectFile.Use(path, disk, file =>
     {
         var identity = ReadIdentity(file);
-        // Write only if the caller knows the disk's current identity. A new identity invalidates the blocks of all nodes.
+        // Write only if the caller knows the disk's current identity. A new identity invalidates every node's block.
         if (call.Identity == identity && call.Erases)
         {
             identity = NewIdentity();
@@ -70,25 +79,25 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         {
             Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
         }
+
         using var blocks = new AlignedBlocks(NodeSet.Capacity);
         Read(file, blocks.Bytes, Block);
         var sectors = new Payload[NodeSet.Capacity];
         for (var node = 0; node < sectors.Length; node++)
             sectors[node] = new Payload(SectorOf(file, node, blocks.Bytes.Slice(node * Block, Block), identity));
-        return ReadIdentity(file) == identity
-            ? new QuorumDiskReply(call.Id, identity, sectors)
-            : throw new IOException($"{path} has just been initialised again");
+        if (ReadIdentity(file) != identity) throw new IOException($"{path} has just been initialised again");
+        return new QuorumDiskReply(call.Id, identity, sectors);
     });
 
     private static ulong NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
 
+    /// <summary>Decodes a block. Returns null if its checksum or length is wrong.</summary>
     private static (ulong Identity, byte[] Content)? Parse(ReadOnlySpan<byte> block)
     {
         var length = BinaryPrimitives.ReadInt32LittleEndian(block[4..]);
-        return BinaryPrimitives.ReadUInt32LittleEndian(block) == Crc32.HashToUInt32(block[4..SectorLength])
-            && length is >= 0 and <= QuorumDiskCall.MaxSectorBytes
-                ? (BinaryPrimitives.ReadUInt64LittleEndian(block[8..]), block.Slice(ContentAt, length).ToArray())
-                : null;
+        var isCrcValid = BinaryPrimitives.ReadUInt32LittleEndian(block) == Crc32.HashToUInt32(block[4..SectorLength]);
+        if (!isCrcValid || length is < 0 or > QuorumDiskCall.MaxSectorBytes) return null;
+        return (BinaryPrimitives.ReadUInt64LittleEndian(block[8..]), block.Slice(ContentAt, length).ToArray());
     }
 
     private static void Write(ISharedDisk file, int index, ulong identity, ReadOnlySpan<byte> content)
@@ -103,7 +112,9 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         file.Write(block, index * Block);
     }
 
-    /// <summary>Returns the content of a node's block, which is empty if the block is all zeros. Reads a damaged block again.</summary>
+    /// <summary>
+    /// Returns the content of a node's block, which is empty if the block is all zeros. Reads a damaged block again.
+    /// </summary>
     private byte[] SectorOf(ISharedDisk file, int node, Span<byte> block, ulong identity)
     {
         for (var reads = 1; block.ContainsAnyExcept((byte)0); reads++)
@@ -118,14 +129,18 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         return [];
     }
 
-    private ulong ReadIdentity(ISharedDisk file) => ReadHeader(file) switch
+    /// <summary>Returns the disk's identity. Throws unless the disk is initialised for this cluster.</summary>
+    private ulong ReadIdentity(ISharedDisk file)
     {
-        null or (0, _) => throw new IOException($"{path} is not initialised; run: ocf quorum disk init {path}"),
-        var (identity, owner) => owner == cluster
-            ? identity
-            : throw new IOException($"{path} is the quorum disk of cluster {owner}; each cluster needs its own"),
-    };
+        if (ReadHeader(file) is not { Identity: not 0 } header)
+            throw new IOException($"{path} is not initialised; run: ocf quorum disk init {path}");
+        var (identity, owner) = header;
+        if (owner != cluster)
+            throw new IOException($"{path} is the quorum disk of cluster {owner}; each cluster needs its own");
+        return identity;
+    }
 
+    /// <summary>Reads the header block. Returns null if the device has no valid header of a quorum disk.</summary>
     private (ulong Identity, string Cluster)? ReadHeader(ISharedDisk file)
     {
         using var block = new AlignedBlocks(1);
@@ -148,7 +163,8 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
             // The final round checks the end of the device.
             var at = next < CheckedBytes ? Math.Min(next, last) : last;
             Read(file, part.Bytes, at);
-            if (part.Bytes.IndexOfAnyExcept((byte)0) is >= 0 and var found)
+            var found = part.Bytes.IndexOfAnyExcept((byte)0);
+            if (found >= 0)
                 throw new IOException(
                     $"{path} has other data at byte {at + found}, so nothing was written; "
                     + "if nothing needs that data, fill the device with zeros first");

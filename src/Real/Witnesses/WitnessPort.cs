@@ -9,7 +9,7 @@ namespace Ocf.Real;
 /// Carries out a node's calls to arbiters, heuristics and quorum disks. Each call gets exactly one reply, within its
 /// timeout.
 /// </summary>
-/// <param name="reply">Is called on any thread.</param>
+/// <param name="reply">Delivers a reply to the component with the given number. It is called on any thread.</param>
 internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner children, Action<int, Reply> reply)
     : IWitnesses, IDisposable
 {
@@ -31,13 +31,14 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
 
     public HostNames Hosts { get; init; } = new(dataDirectory: null);
 
-    /// <summary>Null if this process opens a quorum disk for each request.</summary>
+    /// <summary>Provides the open quorum disks. Null if this process opens a disk anew for each request.</summary>
     public SharedDisks? Disks { get; init; }
 
     /// <inheritdoc cref="KeyResult.Arbiters"/>
     public IEnumerable<string> WithPresentKey =>
         _clients.Where(each => each.Value.HasPresentKey).Select(each => $"{each.Key.Host}:{each.Key.Port}");
 
+    /// <summary>Starts a call without waiting for it. Each lambda builds the reply for a call that fails.</summary>
     public void Ask(int component, WitnessCall call) => _ = call switch
     {
         ArbiterCall asked =>
@@ -52,6 +53,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     /// <summary>Switches to new keys. Connections are reopened only if the keys differ from the current ones.</summary>
     public void Replace(ClusterKey next)
     {
+        // The keys are the same if each new key is found at the same position among the current ones.
         var hasSameKeys = next.Known.Select(_key.IndexOf).SequenceEqual(Enumerable.Range(0, _key.Known.Length));
         if (!hasSameKeys) _key = next;
     }
@@ -62,6 +64,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         foreach (var client in _clients.Values) client.Dispose();
     }
 
+    /// <summary>Awaits the work and delivers its reply. If the work throws, delivers a failure reply.</summary>
     private async Task ReplyAsync(int component, WitnessCall call, Task<Reply> work, Func<string, Reply> failure)
     {
         Reply result;
@@ -89,6 +92,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         return new ArbiterReply(call.Id, answer, fault);
     }
 
+    /// <summary>Runs all heuristics at once. The reply has the first failure, or an empty text if all passed.</summary>
     private async Task<Reply> RunAsync(HeuristicsCall call)
     {
         var runs = call.Commands.Select(command => RunAsync(command.Key, command.Value, call.Timeout));
@@ -116,6 +120,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         };
     }
 
+    /// <summary>Writes this node's block of a quorum disk and reads all blocks, one call per disk at a time.</summary>
     private async Task<Reply> ExchangeAsync(QuorumDiskCall call)
     {
         using var timeout = new CancellationTokenSource(call.Timeout, Time);
