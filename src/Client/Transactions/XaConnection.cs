@@ -24,6 +24,7 @@ public sealed class XaConnection : IXaResource
         if (_active is not null) return XaCode.ProtocolError;
         if (how != XaStart.New)
             return Enter(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+
         var work = new XaWork();
         var code = await _manager.BeginAsync(xid, work, cancellation).ConfigureAwait(false);
         if (code == XaCode.Ok) _active = work;
@@ -31,35 +32,47 @@ public sealed class XaConnection : IXaResource
     }
 
     /// <inheritdoc/>
-    public async Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation) => Enum.IsDefined(how)
-        ? Leave(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false)
-        : XaCode.InvalidArgument;
+    public async Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation)
+    {
+        if (!Enum.IsDefined(how)) return XaCode.InvalidArgument;
+        return Leave(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+    }
 
     /// <inheritdoc/>
-    public async Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation) =>
-        await _manager.FinishAsync(
-            xid,
-            async branch => await branch.PrepareAsync(cancellation).ConfigureAwait(false) == BranchVote.ReadOnly
-                ? XaCode.ReadOnly
-                : XaCode.Ok,
-            cancellation).ConfigureAwait(false)
-        ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+    public async Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation)
+    {
+        var code = await _manager.FinishAsync(xid, PrepareBranchAsync, cancellation).ConfigureAwait(false);
+        return code ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+
+        async Task<XaCode> PrepareBranchAsync(ITransactionBranch branch)
+        {
+            var vote = await branch.PrepareAsync(cancellation).ConfigureAwait(false);
+            return vote == BranchVote.ReadOnly ? XaCode.ReadOnly : XaCode.Ok;
+        }
+    }
 
     /// <inheritdoc/>
     public async Task<XaCode> CommitAsync(Xid xid, bool isOnePhase, CancellationToken cancellation)
     {
         if (!isOnePhase)
             return await _manager.EndPreparedAsync(xid, isCommit: true, cancellation).ConfigureAwait(false);
-        return await FinishAsync(xid, branch => branch.CommitAtOnceAsync(cancellation), cancellation)
-            .ConfigureAwait(false) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+        var code = await FinishAsync(xid, branch => branch.CommitAtOnceAsync(cancellation), cancellation)
+            .ConfigureAwait(false);
+        return code ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
-    public async Task<XaCode> RollbackAsync(Xid xid, CancellationToken cancellation) =>
-        await FinishAsync(xid, branch => branch.RollbackAsync(cancellation), cancellation).ConfigureAwait(false)
-        ?? await _manager.EndPreparedAsync(xid, isCommit: false, cancellation).ConfigureAwait(false);
+    public async Task<XaCode> RollbackAsync(Xid xid, CancellationToken cancellation)
+    {
+        var code = await FinishAsync(xid, branch => branch.RollbackAsync(cancellation), cancellation)
+            .ConfigureAwait(false);
+        // Null means that the branch is not among the unprepared ones. The store may hold it as prepared.
+        return code ?? await _manager.EndPreparedAsync(xid, isCommit: false, cancellation).ConfigureAwait(false);
+    }
 
-    /// <summary>Forgets nothing: a cluster keeps a heuristic outcome until an administrator resolves it.</summary>
+    /// <summary>
+    /// Always returns an error code, because a cluster keeps a heuristic outcome until an administrator resolves it.
+    /// </summary>
     public Task<XaCode> ForgetAsync(Xid xid, CancellationToken cancellation) =>
         _manager.RefuseAsync(xid, cancellation);
 
@@ -81,6 +94,8 @@ public sealed class XaConnection : IXaResource
         return ValueTask.CompletedTask;
     }
 
+    /// <summary>Commits or rolls back an unprepared branch by calling <paramref name="finish"/>.</summary>
+    /// <returns>Null if the manager has no such unprepared branch.</returns>
     private Task<XaCode?> FinishAsync(Xid xid, Func<ITransactionBranch, Task> finish, CancellationToken cancellation) =>
         _manager.FinishAsync(
             xid,
@@ -98,6 +113,7 @@ public sealed class XaConnection : IXaResource
         lock (_manager.Gate)
         {
             if (_manager.Unprepared.GetValueOrDefault(xid) is not { Branch: not null } work) return null;
+            // A branch that this connection has suspended can only be resumed, and any other can only be joined.
             if (_suspended.Contains(work) != (how == XaStart.Resume)) return null;
             if (_suspended.Remove(work)) work.Connections--;
             if (work.IsRollbackOnly) return XaCode.RolledBack;
@@ -114,8 +130,18 @@ public sealed class XaConnection : IXaResource
         lock (_manager.Gate)
         {
             if (!_manager.Unprepared.TryGetValue(xid, out var work)) return null;
-            if (work == _active) _active = null;
-            else if (how == XaEnd.Suspend || !_suspended.Remove(work)) return null;
+            if (work == _active)
+            {
+                _active = null;
+            }
+            else
+            {
+                // A branch that this connection has suspended can be ended, but not suspended again.
+                if (how == XaEnd.Suspend) return null;
+                var wasSuspended = _suspended.Remove(work);
+                if (!wasSuspended) return null;
+            }
+
             work.IsRollbackOnly |= how == XaEnd.Fail;
             if (how == XaEnd.Suspend && !work.IsRollbackOnly) _suspended.Add(work);
             else work.Connections--;

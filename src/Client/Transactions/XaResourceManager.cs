@@ -18,20 +18,26 @@ public sealed class XaResourceManager(ITransactionStore store)
     /// <summary>The maximum number of branches that are begun but not prepared.</summary>
     private const int MaxBranches = 1024;
 
-    /// <summary>The maximum length in bytes of a <c>gtrid</c> or a <c>bqual</c>.</summary>
+    /// <summary>
+    /// The maximum length in bytes of a global transaction id (<c>gtrid</c>) or a branch qualifier (<c>bqual</c>).
+    /// </summary>
     private const int MaxPart = 64;
 
+    /// <summary>The prefix of the branch name of an XA id whose format is not Ocf's.</summary>
     private const string OtherFormat = "xa";
 
-    /// <summary>Guards the table and all connections.</summary>
+    /// <summary>Guards <see cref="Unprepared"/> and the state of all connections.</summary>
     internal Lock Gate { get; } = new();
 
     internal Dictionary<Xid, XaWork> Unprepared { get; } = [];
 
-    /// <summary><c>xa_open</c>.</summary>
+    /// <summary>Opens a connection, like <c>xa_open</c>.</summary>
     public XaConnection Open() => new(this);
 
-    /// <summary>Begins a branch, in which one connection works.</summary>
+    /// <summary>
+    /// Begins a branch in the store, with the caller as its only connection. The id is reserved first, so that a
+    /// concurrent call with the same id is refused, and is released again if the branch could not be begun.
+    /// </summary>
     internal async Task<XaCode> BeginAsync(Xid xid, XaWork work, CancellationToken cancellation)
     {
         lock (Gate)
@@ -96,6 +102,7 @@ public sealed class XaResourceManager(ITransactionStore store)
         }
     }
 
+    /// <summary>Commits or rolls back a branch that the store holds as prepared.</summary>
     internal async Task<XaCode> EndPreparedAsync(Xid xid, bool isCommit, CancellationToken cancellation)
     {
         if (!await IsPreparedAsync(xid, cancellation).ConfigureAwait(false))
@@ -103,11 +110,15 @@ public sealed class XaResourceManager(ITransactionStore store)
         var ending = isCommit
             ? store.CommitAsync(NameOf(xid), cancellation)
             : store.RollbackAsync(NameOf(xid), cancellation);
+        var isEndedAsDecided = await ending.ConfigureAwait(false);
         // A store that contradicts the decision does not report whether it did so wholly or partly.
-        return await ending.ConfigureAwait(false) ? XaCode.Ok : XaCode.HeuristicHazard;
+        return isEndedAsDecided ? XaCode.Ok : XaCode.HeuristicHazard;
     }
 
-    /// <summary>The answer to a call that the state of the branch does not allow.</summary>
+    /// <summary>
+    /// Returns the error code for a call that is not allowed: a protocol error if the branch exists, and otherwise
+    /// <see cref="XaCode.UnknownXid"/>.
+    /// </summary>
     internal async Task<XaCode> RefuseAsync(Xid xid, CancellationToken cancellation)
     {
         lock (Gate)
@@ -118,14 +129,21 @@ public sealed class XaResourceManager(ITransactionStore store)
             : XaCode.UnknownXid;
     }
 
-    internal async Task<IReadOnlyList<Xid>> ListPreparedAsync(CancellationToken cancellation) =>
-        [.. (await store.ListPreparedAsync(cancellation).ConfigureAwait(false)).Select(XidOf).OfType<Xid>()];
+    internal async Task<IReadOnlyList<Xid>> ListPreparedAsync(CancellationToken cancellation)
+    {
+        var branchNames = await store.ListPreparedAsync(cancellation).ConfigureAwait(false);
+        return [.. branchNames.Select(XidOf).OfType<Xid>()];
+    }
 
     /// <summary>Whether the store can keep the id, and a recovery gets the same id back.</summary>
-    internal static bool IsValid(Xid xid) =>
-        xid.Format >= 0 && Encoding.UTF8.GetByteCount(xid.Transaction) is > 0 and <= MaxPart
-        && Encoding.UTF8.GetByteCount(xid.Qualifier) is > 0 and <= MaxPart
-        && Encoding.UTF8.GetByteCount(NameOf(xid)) <= TransactionLimits.Branch && XidOf(NameOf(xid)) == xid;
+    internal static bool IsValid(Xid xid)
+    {
+        if (xid.Format < 0 || !HasValidLength(xid.Transaction) || !HasValidLength(xid.Qualifier)) return false;
+        var branchName = NameOf(xid);
+        return Encoding.UTF8.GetByteCount(branchName) <= TransactionLimits.Branch && XidOf(branchName) == xid;
+    }
+
+    private static bool HasValidLength(string part) => Encoding.UTF8.GetByteCount(part) is > 0 and <= MaxPart;
 
     private async Task<bool> IsPreparedAsync(Xid xid, CancellationToken cancellation) =>
         (await ListPreparedAsync(cancellation).ConfigureAwait(false)).Contains(xid);
@@ -138,13 +156,14 @@ public sealed class XaResourceManager(ITransactionStore store)
         ? $"{xid.Transaction}/{xid.Qualifier}"
         : string.Create(CultureInfo.InvariantCulture, $"{OtherFormat}:{xid.Format}:{xid.Transaction}/{xid.Qualifier}");
 
+    /// <summary>The inverse of <see cref="NameOf"/>. Returns null if the name has no slash.</summary>
     private static Xid? XidOf(string name)
     {
         if (name.Split('/', 2) is not [var first, var qualifier]) return null;
-        return first.Split(':', 3) is [OtherFormat, var number, var transaction]
-            && int.TryParse(number, CultureInfo.InvariantCulture, out var format)
-            ? new Xid(format, transaction, qualifier)
-            : new Xid(Xid.OcfFormat, first, qualifier);
+        if (first.Split(':', 3) is [OtherFormat, var number, var transaction]
+            && int.TryParse(number, CultureInfo.InvariantCulture, out var format))
+            return new Xid(format, transaction, qualifier);
+        return new Xid(Xid.OcfFormat, first, qualifier);
     }
 }
 

@@ -1,6 +1,9 @@
 namespace Ocf.Client;
 
-/// <summary>A resource manager of X/Open XA as a store (paper 4.3.6).</summary>
+/// <summary>
+/// Adapts an X/Open XA resource manager to <see cref="ITransactionStore"/>, so that it can take part in Ocf's
+/// transactions (paper 4.3.6).
+/// </summary>
 /// <param name="name">See <see cref="ITransactionStore.Name"/>.</param>
 /// <param name="open"><c>xa_open</c>: makes a new connection.</param>
 public sealed class XaStore(string name, Func<CancellationToken, Task<IXaResource>> open) : ITransactionStore
@@ -47,6 +50,7 @@ public sealed class XaStore(string name, Func<CancellationToken, Task<IXaResourc
         await using (found.ConfigureAwait(false)) return await found.RollbackAsync(cancellation).ConfigureAwait(false);
     }
 
+    /// <summary>Opens a new connection, and returns an object that makes the XA calls for the branch on it.</summary>
     private async Task<XaBranch> OpenAsync(string branch, CancellationToken cancellation) =>
         new(Xid.Of(branch), await open(cancellation).ConfigureAwait(false), open);
 }

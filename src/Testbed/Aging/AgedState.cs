@@ -20,6 +20,9 @@ internal sealed class AgedState
     /// <summary>More than the number of results that the state keeps for commands with an idempotency key.</summary>
     private const int Results = 11_000;
 
+    /// <summary>How many chunks of the snapshot go into one part of the backup.</summary>
+    private const int ChunksPerPart = 16;
+
     private static readonly ulong Term = new ViewId(Epoch: 1, Founder: default).Packed;
 
     private readonly StateMachine _machine = new([EventService.Procedure]);
@@ -44,6 +47,7 @@ internal sealed class AgedState
                 cluster.FindNode(name) is { } node && backup.TryRestore(restoration, cluster, node, config, data));
     }
 
+    /// <summary>Builds the backup for a cluster file, and returns it with the parsed configuration.</summary>
     public static (BackupFile Backup, ClusterConfiguration Cluster) Of(string file)
     {
         var text = File.ReadAllBytes(file);
@@ -53,16 +57,21 @@ internal sealed class AgedState
         var (snapshot, chunks) = state._machine.Snapshot();
         var head = new BackupHead(
             state._date, Epoch: 1, Revision: 0, [.. state._cluster.Nodes.Select(_ => 1UL)], snapshot);
-        BackupPart[] parts = [.. chunks.Chunk(16).Select(some => new BackupPart(head, some, Entries: []))];
+        BackupPart[] parts =
+            [.. chunks.Chunk(ChunksPerPart).Select(batch => new BackupPart(head, batch, Entries: []))];
         return (new BackupFile(text, parts), state._cluster);
     }
 
     private void FillTopics()
     {
         foreach (var topic in ClusterTopic.All)
+        {
             for (var i = 0; i < Topics.MaxEvents; i++)
-                Apply(
-                    new EventHeader("aged", $"{i}", Priority: 0, _date).Publishing(topic.Name, LineOf(topic.Name, i)));
+            {
+                var header = new EventHeader("aged", $"{i}", Priority: 0, _date);
+                Apply(header.Publishing(topic.Name, LineOf(topic.Name, i)));
+            }
+        }
     }
 
     /// <summary>
@@ -81,6 +90,7 @@ internal sealed class AgedState
             new(Conditions: [], [new(StateActionKind.Set, key, "aged")], Author: author);
     }
 
+    /// <summary>Returns a made-up event line, in the format that a real cluster publishes on the topic.</summary>
     private string LineOf(string topic, int number)
     {
         var node = _cluster.Names.ElementAt(number % _cluster.Nodes.Count);

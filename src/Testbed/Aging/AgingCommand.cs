@@ -16,14 +16,19 @@ internal static class AgingCommand
     /// </summary>
     private static readonly TimeSpan BetweenScrapes = TimeSpan.FromMilliseconds(1100);
 
+    /// <summary>How long a short operation is repeated to get one measurement.</summary>
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
 
+    /// <summary>The first rows of the report. Each has a label, and a function that makes one measurement.</summary>
     private static readonly (string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] Kinds =
     [
         ("a write", (cluster, stop) => RepeatAsync(node => cluster.Clients[node].State.SetAsync("key", "value", stop))),
         ($"a write, of {Writers} clients", WriteTogetherAsync),
         ("a lock", (cluster, stop) => RepeatAsync(async node =>
-            await (await cluster.Clients[node].Locks.AcquireAsync($"lock/{node}", cancellation: stop)).DisposeAsync())),
+        {
+            var heldLock = await cluster.Clients[node].Locks.AcquireAsync($"lock/{node}", cancellation: stop);
+            await heldLock.DisposeAsync();
+        })),
         ("`ocf status`", (cluster, stop) => RepeatAsync(node => cluster.ShowStatusAsync(node, stop))),
         ("its request alone", (cluster, stop) => RepeatAsync(node => cluster.Clients[node].GetStatusAsync(stop))),
         ("a scrape", ScrapeAsync),
@@ -66,6 +71,7 @@ internal static class AgingCommand
         await AgingWork.RunAsync(aged.Clients, stop);
         await output.WriteLineAsync("| time for | new | aged | aged : new |\n|---|--:|--:|--:|");
         foreach (var kind in Kinds) await RunAsync([kind]);
+        // These three steps depend on each other, so each round runs them in this order.
         await RunAsync(
         [
             ("a failover", (cluster, token) => cluster.FailOverAsync(token)),
@@ -73,7 +79,8 @@ internal static class AgingCommand
             ("and then until it serves", (cluster, token) => cluster.RejoinAsync(token)),
         ]);
 
-        // Alternate between the clusters, so that other load on the machine slows both equally.
+        // Measures the steps in each round, and prints a table row with the medians of each step. It alternates between
+        // the clusters, so that other load on the machine slows both equally.
         async Task RunAsync((string Name, Func<ServiceCluster, CancellationToken, Task<TimeSpan>> Measure)[] steps)
         {
             var times = new List<(string Name, ServiceCluster Cluster, double Milliseconds)>();
@@ -107,11 +114,13 @@ internal static class AgingCommand
         return clock.Elapsed / count;
     }
 
+    /// <summary>Runs concurrent writers, and returns the time per write at their combined throughput.</summary>
     private static async Task<TimeSpan> WriteTogetherAsync(ServiceCluster cluster, CancellationToken stop)
     {
         var times = await Task.WhenAll(Enumerable.Range(0, Writers).Select(client => RepeatAsync(_ =>
             cluster.Clients[client % ServiceCluster.Members].State.SetAsync($"keys/{client}", "value", stop))));
-        return TimeSpan.FromSeconds(1 / times.Sum(each => 1 / each.TotalSeconds));
+        var writesPerSecond = times.Sum(timePerWrite => 1 / timePerWrite.TotalSeconds);
+        return TimeSpan.FromSeconds(1 / writesPerSecond);
     }
 
     private static async Task<TimeSpan> ScrapeAsync(ServiceCluster cluster, CancellationToken stop)

@@ -11,6 +11,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class AgingWork
 {
+    /// <summary>How many operator commands are sent, as pairs of standby and unstandby.</summary>
     private const int Commands = 500;
 
     /// <summary>More configuration revisions than the state keeps.</summary>
@@ -24,6 +25,7 @@ internal static class AgingWork
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
+    /// <summary>Waits for the cluster to form, and then sends the requests that age it.</summary>
     /// <param name="nodes">A client of each node.</param>
     public static async Task RunAsync(IReadOnlyList<Cluster> nodes, CancellationToken stop)
     {
@@ -33,8 +35,11 @@ internal static class AgingWork
         var last = status.Nodes[^1].Name;
         var file = (await node.Configuration.GetAsync(stop)).File;
         for (var i = 0; i < Revisions; i++)
-            await node.Configuration.ChangeAsync(
-                file = [.. file, .. "\n# aged\n"u8], expected: null, options: null, stop);
+        {
+            file = [.. file, .. "\n# aged\n"u8];
+            await node.Configuration.ChangeAsync(file, expected: null, options: null, stop);
+        }
+
         for (var i = 0; i < Commands / 2; i++)
         {
             await node.Orders.StandbyAsync(last, stop);
@@ -44,6 +49,7 @@ internal static class AgingWork
         // Each change of an attribute adds an entry to the change history of every node.
         await Parallel.ForAsync(0, ChangeHistory.Capacity, parallel, async (i, token) =>
             await node.State.SetAsync(new AttributeName(AttributeName.Permanent, last, "aged").Key, $"{i}", token));
+        // Every node acquires one name that all nodes use, and one that only it uses.
         await Parallel.ForAsync(0, LockNames, parallel, async (i, token) =>
         {
             await using var shared = await node.Locks.AcquireAsync($"aged/{i}", LockMode.Null, cancellation: token);
@@ -71,7 +77,8 @@ internal static class AgingWork
     /// </summary>
     public static async Task WaitAsync(string failure, Func<Task<bool>> condition, CancellationToken stop)
     {
-        for (var clock = System.Diagnostics.Stopwatch.StartNew(); clock.Elapsed < Timeout; await Task.Delay(2, stop))
+        var clock = System.Diagnostics.Stopwatch.StartNew();
+        while (clock.Elapsed < Timeout)
         {
             try
             {
@@ -81,6 +88,8 @@ internal static class AgingWork
             {
                 // The node or the monitor is still starting.
             }
+
+            await Task.Delay(millisecondsDelay: 2, stop);
         }
 
         throw new CommandFailure(ExitCode.Unavailable, failure);

@@ -5,13 +5,17 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>Three nodes on the loopback with one service, a power switch that acts at once, and a monitor.</summary>
+/// <summary>
+/// The real cluster that <see cref="AgingCommand"/> measures: three node processes on loopback addresses, with one
+/// service, a fence device that acts at once, and a monitor. The service prefers n2, and fails over to n1.
+/// </summary>
 internal sealed class ServiceCluster : IDisposable
 {
     public const int Members = 3;
 
     private const int Port = 21406, HttpPort = 21407;
 
+    // This resource agent runs no process. The service counts as running while a marker file exists beside the socket.
     private const string Agent = """
         #!/bin/sh
         case $1 in
@@ -93,7 +97,8 @@ internal sealed class ServiceCluster : IDisposable
     public Task<string> ScrapeAsync(CancellationToken stop) =>
         _http.GetStringAsync(new Uri($"http://{_network}.1:{HttpPort}/metrics"), stop);
 
-    /// <returns>The time from the end of the service's node to the start of the service on another one.</returns>
+    /// <summary>Kills n2, which runs the service.</summary>
+    /// <returns>The time until the service has started on n1.</returns>
     public async Task<TimeSpan> FailOverAsync(CancellationToken stop)
     {
         _nodes[2].Kill();
@@ -103,10 +108,12 @@ internal sealed class ServiceCluster : IDisposable
         return clock.Elapsed;
     }
 
-    /// <returns>The time from the start of the lost node until it has read its store, and answers.</returns>
+    /// <summary>Starts n2 again after a failover.</summary>
+    /// <returns>The time until the node has read its store, and answers.</returns>
     public async Task<TimeSpan> RestartAsync(CancellationToken stop)
     {
         await Clients[0].Orders.SettleAsync(TimeSpan.FromMinutes(1), stop);
+        // Without this marker file, the fence agent reports the node as powered on.
         File.Delete(At("fence_bench.n2"));
         var clock = Stopwatch.StartNew();
         _nodes[2].Start();

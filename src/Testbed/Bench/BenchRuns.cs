@@ -26,9 +26,13 @@ internal static class BenchRuns
     private const int Operations = 10_000;
     private const int Resources = 1000;
 
+    /// <summary>
+    /// The number of rows that <see cref="All"/> yields. The 4 counts "faults", "resources", "history" and "violated".
+    /// </summary>
     public static int Count => Idle.Length + 4 + SearchBench.Count;
 
-    /// <param name="scale">A hundredth for a test, one for a measurement.</param>
+    /// <summary>Runs the workloads one by one, and yields the result of each as it ends.</summary>
+    /// <param name="scale">Scales the length of each workload: 0.01 for a test, and 1 for a measurement.</param>
     public static IEnumerable<BenchRow> All(double scale)
     {
         // Warm up without measuring, because the first rounds are slow while the JIT compiles the code.
@@ -41,13 +45,18 @@ internal static class BenchRuns
         }
 
         yield return Measure("faults", EmbeddedScenario.Read("Bench.faults.yaml"), FaultsWallTime * scale);
-        yield return Measure("resources", WithResources((int)(Resources * Math.Min(scale, 1))), FaultsWallTime * scale);
+        var resourceCount = (int)(Resources * Math.Min(scale, 1));
+        yield return Measure("resources", WithResources(resourceCount), FaultsWallTime * scale);
         foreach (var row in SearchBench.All(scale)) yield return row;
         var operations = (int)(Operations * scale);
         yield return HistoryBench.Run("history", operations, isViolated: false);
         yield return HistoryBench.Run("violated", operations, isViolated: true);
     }
 
+    /// <summary>
+    /// Reads the "resources" scenario. Its template line, which contains <c>-each</c>, is repeated with the numbers
+    /// from 1 to <paramref name="count"/>.
+    /// </summary>
     private static Scenario WithResources(int count)
     {
         var lines = EmbeddedScenario.Text("Bench.resources.yaml").Split('\n').SelectMany(line => line.Contains("-each")
@@ -57,9 +66,10 @@ internal static class BenchRuns
         return EmbeddedScenario.Parse(text, "resources");
     }
 
+    /// <summary>Runs the scenario with one seed after another, until the seeds or the wall time are used up.</summary>
     private static BenchRow Measure(string workload, Scenario scenario, TimeSpan enough)
     {
-        ScenarioRunner.Run(scenario, seed: 0);
+        ScenarioRunner.Run(scenario, seed: 0); // Warm up the JIT before measuring.
         var virtualTime = TimeSpan.Zero;
         var events = 0L;
         var bytes = GC.GetAllocatedBytesForCurrentThread();

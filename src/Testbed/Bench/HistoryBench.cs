@@ -20,7 +20,7 @@ internal static class HistoryBench
     {
         var history = Make(operations, isViolated);
         var checker = new LinearizabilityChecker(RegisterModel.Kind);
-        checker.Check(Make(operations / 10, isViolated));
+        checker.Check(Make(operations / 10, isViolated)); // Warm up the JIT before measuring.
         var bytes = GC.GetAllocatedBytesForCurrentThread();
         var clock = Stopwatch.StartNew();
         var verdict = checker.Check(history).Verdict;
@@ -28,6 +28,7 @@ internal static class HistoryBench
         bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
         if (verdict != (isViolated ? Verdict.Failed : Verdict.Held))
             throw new InvalidOperationException($"the history '{name}' came out as {verdict}");
+        // The times in a history are nanoseconds.
         var took = TimeSpan.FromMicroseconds(history.Entries[^1].Time / 1000);
         return new BenchRow(name, Clients, took, wall, operations, bytes);
     }
@@ -43,6 +44,8 @@ internal static class HistoryBench
         var history = new History();
         var register = HistoryValue.None;
         var clients = new Client?[Clients];
+        // An operation has three steps: it is invoked, it takes effect on the register, and it returns. Each iteration
+        // lets a random client make its next step. A client without an operation in progress is null.
         for (var step = 0; history.Operations.Count < operations || clients.Any(each => each is not null); step++)
         {
             var at = (int)choices.Choose(stream, Clients);
@@ -59,9 +62,10 @@ internal static class HistoryBench
             else if (client.Answer is null)
             {
                 if (client.Entry.Function == "write") register = client.Entry.Value;
-                var isWrong = isViolated && client.Entry.Function == "read"
-                    && history.Operations.Count > operations - operations / 10;
+                var isNearEnd = history.Operations.Count > operations - operations / 10;
+                var isWrong = isViolated && client.Entry.Function == "read" && isNearEnd;
                 var answer = isWrong ? HistoryValue.Of(UnwrittenValue) : register;
+                // Only one read returns the wrong value.
                 isViolated &= answer == register;
                 clients[at] = client with { Answer = answer };
             }
@@ -75,5 +79,7 @@ internal static class HistoryBench
         return history;
     }
 
+    /// <summary>A client's operation in progress.</summary>
+    /// <param name="Answer">The value that it will return; null until it has taken effect.</param>
     private sealed record Client(HistoryEntry Entry, HistoryValue? Answer = null);
 }

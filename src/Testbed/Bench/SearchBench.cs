@@ -49,6 +49,7 @@ internal static class SearchBench
         }
     }
 
+    /// <summary>Measures schedules whose choices come from the simulator's own seeded generator.</summary>
     private static BenchRow Native(int schedules)
     {
         var bytes = GC.GetAllocatedBytesForCurrentThread();
@@ -58,6 +59,7 @@ internal static class SearchBench
         return new BenchRow("schedules", Nodes: 3, TimeSpan.Zero, clock.Elapsed, events, bytes, schedules);
     }
 
+    /// <summary>Measures schedules whose choices come from Microsoft's Coyote, a concurrency testing tool.</summary>
     private static BenchRow Coyote(uint schedules)
     {
         var seed = 0UL;

@@ -9,6 +9,7 @@ namespace Ocf.Cli;
 /// </summary>
 /// <param name="Line">The line of the phase's first step; 0 for the start of the cluster.</param>
 /// <param name="Before">The configuration before the step, which determines the order of stops.</param>
+/// <param name="After">The configuration after the step.</param>
 internal sealed record ComparedPhase(
     int Line, string Verb, Reaction Pacemaker, Reaction Ocf, Dependencies Before, Dependencies After)
 {
@@ -18,13 +19,20 @@ internal sealed record ComparedPhase(
     /// </summary>
     public bool IsComparable => Pacemaker.Before.ToHashSet().SetEquals(Ocf.Before);
 
+    /// <summary>All differences between the stacks in this phase. Empty if the phase is not comparable.</summary>
     public IReadOnlyList<Difference> Differences => field ??= !IsComparable ? [] :
     [
-        .. OfInstances(DifferenceKind.Placement, RoleOf), .. OfFencing(),
-        .. OfInstances(DifferenceKind.Actions, TextOf), .. OfOrder().Distinct(),
-        .. OfInstances(DifferenceKind.Probes, ProbesOf), .. OfMonitors(), .. OfNotifications(), .. OfEnvironment(),
+        .. OfInstances(DifferenceKind.Placement, RoleOf),
+        .. OfFencing(),
+        .. OfInstances(DifferenceKind.Actions, TextOf),
+        .. OfOrder().Distinct(),
+        .. OfInstances(DifferenceKind.Probes, ProbesOf),
+        .. OfMonitors(),
+        .. OfNotifications(),
+        .. OfEnvironment(),
     ];
 
+    /// <summary>The instances for which either stack called an agent, or which are active at the end.</summary>
     private IReadOnlyList<(string Resource, string Node)> Instances => field ??=
     [
         .. Pacemaker.Calls.Concat(Ocf.Calls).Select(call => (call.Resource, call.Node))
@@ -49,15 +57,20 @@ internal sealed record ComparedPhase(
     /// <summary>
     /// Returns whether one of the nodes has lost the other. A node that left cleanly does not count as lost.
     /// </summary>
-    public bool AreApart(string one, string other) => one != other
-        && !Ocf.Views.Any(view => view.Members.Contains(one) && view.Members.Contains(other))
-        && (Ocf.Fences(one) || Ocf.Fences(other)
-            || Ocf.Views.Any(view => !view.IsQuorate && (view.Members.Contains(one) || view.Members.Contains(other))));
+    public bool AreApart(string one, string other)
+    {
+        if (one == other) return false;
+        var shareView = Ocf.Views.Any(view => view.Members.Contains(one) && view.Members.Contains(other));
+        if (shareView) return false;
+        if (Ocf.Fences(one) || Ocf.Fences(other)) return true;
+        return Ocf.Views.Any(view => !view.IsQuorate && (view.Members.Contains(one) || view.Members.Contains(other)));
+    }
 
-    private static string RoleOf(Reaction side, string resource, string node) =>
-        side.After.Contains(new(resource, node, IsPromoted: true)) ? "promoted"
-        : side.After.Contains(new(resource, node, IsPromoted: false)) ? "started"
-        : "";
+    private static string RoleOf(Reaction side, string resource, string node)
+    {
+        if (side.After.Contains(new(resource, node, IsPromoted: true))) return "promoted";
+        return side.After.Contains(new(resource, node, IsPromoted: false)) ? "started" : "";
+    }
 
     private static string TextOf(Reaction side, string resource, string node) =>
         string.Join(' ', side.ActionsOf(resource, node).Select(Reaction.TextOf));
@@ -78,35 +91,55 @@ internal sealed record ComparedPhase(
     private IEnumerable<Difference> OfInstances(DifferenceKind kind, Func<Reaction, string, string, string> describe) =>
         Instances.SelectMany(at => Compare(kind, at.Resource, at.Node, side => describe(side, at.Resource, at.Node)));
 
-    private Difference[] Compare(DifferenceKind kind, string resource, string node, Func<Reaction, string> describe) =>
-        (describe(Pacemaker), describe(Ocf)) is var (theirs, ours) && theirs != ours
-            ? [new(kind, resource, node, theirs, ours)]
-            : [];
+    /// <summary>Describes both stacks, and returns one difference if the descriptions differ, or else none.</summary>
+    private Difference[] Compare(DifferenceKind kind, string resource, string node, Func<Reaction, string> describe)
+    {
+        var onPacemaker = describe(Pacemaker);
+        var onOcf = describe(Ocf);
+        if (onPacemaker == onOcf) return [];
+        return [new Difference(kind, resource, node, onPacemaker, onOcf)];
+    }
 
     private IEnumerable<Difference> OfFencing() => After.Cluster.Names.SelectMany(node => Compare(
         DifferenceKind.Fencing, resource: "", node, side => side.Fences(node) ? "fenced" : ""));
 
+    /// <summary>Finds related actions of which only one stack finished the first before it began the second.</summary>
     private IEnumerable<Difference> OfOrder() =>
         from first in Pairs.Concat(FencingPairs())
         from then in Pairs
-        where first.Ocf.Action == "fence"
-            ? TakesOver(then.Ocf, first.Ocf.Node)
-            : (Dependencies.IsDown(then.Ocf.Action) ? Before : After).Relates(first.Ocf, then.Ocf)
-        let theirs = first.Pacemaker.End <= then.Pacemaker.Begin
-        where theirs != first.Ocf.End <= then.Ocf.Begin
+        where IsOrderSignificant(first.Ocf, then.Ocf)
+        let pacemakerWaits = first.Pacemaker.End <= then.Pacemaker.Begin
+        let ocfWaits = first.Ocf.End <= then.Ocf.Begin
+        where pacemakerWaits != ocfWaits
         select new Difference(
-            DifferenceKind.Order, then.Ocf.Resource, then.Ocf.Node, theirs ? Difference.Waits : "",
-            theirs ? "" : Difference.Waits)
+            DifferenceKind.Order, then.Ocf.Resource, then.Ocf.Node, pacemakerWaits ? Difference.Waits : "",
+            ocfWaits ? Difference.Waits : "")
         {
             Action = then.Ocf.Action,
             First = first.Ocf,
         };
 
-    private bool TakesOver(RecordedCall call, string lost) => call.Node != lost && (call.Action == "promote"
-        ? Ocf.Before.Contains(new(call.Resource, lost, IsPromoted: true))
-        : call.Action == "start" && Ocf.Before.Any(each => (each.Resource, each.Node) == (call.Resource, lost))
-            && !Ocf.CallsOf(call.Resource, lost, "stop").Any(stop => stop.ExitCode == 0));
+    private bool IsOrderSignificant(RecordedCall first, RecordedCall then)
+    {
+        if (first.Action == "fence") return TakesOver(then, first.Node);
+        var dependencies = Dependencies.IsDown(then.Action) ? Before : After;
+        return dependencies.Relates(first, then);
+    }
 
+    /// <summary>Returns whether the call promotes or starts a replacement for an instance on the lost node.</summary>
+    private bool TakesOver(RecordedCall call, string lost)
+    {
+        if (call.Node == lost) return false;
+        if (call.Action == "promote") return Ocf.Before.Contains(new(call.Resource, lost, IsPromoted: true));
+        if (call.Action != "start") return false;
+        var ranOnLostNode = Ocf.Before.Any(each => (each.Resource, each.Node) == (call.Resource, lost));
+        return ranOnLostNode && !Ocf.CallsOf(call.Resource, lost, "stop").Any(stop => stop.ExitCode == 0);
+    }
+
+    /// <summary>
+    /// Pairs the first fencing of each node under both stacks. A fencing is represented as a call with the action
+    /// <c>fence</c>, so that its order can be compared like that of an agent call.
+    /// </summary>
     private IEnumerable<(RecordedCall Pacemaker, RecordedCall Ocf)> FencingPairs()
     {
         return Calls(Pacemaker).Join(Calls(Ocf), it => it.Node, it => it.Node, (theirs, ours) => (theirs, ours));
@@ -118,15 +151,17 @@ internal sealed record ComparedPhase(
 
     /// <summary>Finds instances that one stack monitored on time, while the other missed two intervals.</summary>
     private IEnumerable<Difference> OfMonitors() =>
-        from each in Pacemaker.After.Intersect(Ocf.After)
-        let interval = After[each.Resource]?.Monitor.TotalSeconds + 1
-        let theirs = Pacemaker.SilenceOf(each)
-        let ours = Ocf.SilenceOf(each)
-        where Math.Min(theirs, ours) < interval && Math.Max(theirs, ours) > 2 * interval
-        where (theirs < ours ? Pacemaker : Ocf).CallsOf(each.Resource, each.Node, "monitor").Any()
+        from instance in Pacemaker.After.Intersect(Ocf.After)
+        let interval = After[instance.Resource]?.Monitor.TotalSeconds + 1
+        let pacemakerSilence = Pacemaker.SilenceOf(instance)
+        let ocfSilence = Ocf.SilenceOf(instance)
+        where Math.Min(pacemakerSilence, ocfSilence) < interval
+        where Math.Max(pacemakerSilence, ocfSilence) > 2 * interval
+        let isPacemakerOnTime = pacemakerSilence < ocfSilence
+        where (isPacemakerOnTime ? Pacemaker : Ocf).CallsOf(instance.Resource, instance.Node, "monitor").Any()
         select new Difference(
-            DifferenceKind.Monitors, each.Resource, each.Node, theirs < ours ? "monitor" : "",
-            theirs < ours ? "" : "monitor");
+            DifferenceKind.Monitors, instance.Resource, instance.Node, isPacemakerOnTime ? "monitor" : "",
+            isPacemakerOnTime ? "" : "monitor");
 
     /// <summary>
     /// Compares the notifications. One call may announce several actions, so each announced action is compared
@@ -142,10 +177,12 @@ internal sealed record ComparedPhase(
             side.CallsOf(at.Resource, at.Node, "notify").Any(call => Announces(call, type, action, peer)) ? type : "")
         select difference with { Action = action, Peer = peer };
 
+    /// <summary>Returns whether the call is the <c>pre</c> or <c>post</c> notification of an action on a node.</summary>
     private static bool Announces(RecordedCall call, string type, string action, string node) =>
         (Reaction.Meta(call, "notify_type"), Reaction.Meta(call, "notify_operation")) == (type, action)
         && Reaction.Meta(call, $"notify_{action}_uname").Split(' ').Contains(node);
 
+    /// <summary>Compares the environment variables of matching calls, if the variables of both were recorded.</summary>
     private IEnumerable<Difference> OfEnvironment() =>
         from pair in Pairs.Concat(OtherPairs())
         where pair.Pacemaker.Environment.Count > 0 && pair.Ocf.Environment.Count > 0
@@ -172,15 +209,17 @@ internal sealed record ComparedPhase(
                from pair in Calls(Pacemaker, at, action).Zip(Calls(Ocf, at, action)).Take(1)
                select pair;
 
-        static IEnumerable<RecordedCall> Calls(Reaction side, (string Resource, string Node) at, string action) =>
-            (action, side.CallsOf(at.Resource, at.Node, action)) switch
-            {
-                ("probe", var calls) => calls,
-                ("monitor", var calls) =>
-                    calls.Where(call => call.Begin > side.ActionsOf(at.Resource, at.Node).LastOrDefault()?.Begin),
-                var (_, calls) => calls.Where(call => side.After.Any(each =>
-                    each.IsPromoted && Announces(call, "post", "promote", each.Node))).TakeLast(1),
-            };
+        static IEnumerable<RecordedCall> Calls(Reaction side, (string Resource, string Node) at, string action)
+        {
+            var calls = side.CallsOf(at.Resource, at.Node, action);
+            if (action == "probe") return calls;
+            if (action == "monitor")
+                return calls.Where(call => call.Begin > side.ActionsOf(at.Resource, at.Node).LastOrDefault()?.Begin);
+            return calls.Where(IsPostPromote).TakeLast(1);
+
+            bool IsPostPromote(RecordedCall call) =>
+                side.After.Any(each => each.IsPromoted && Announces(call, "post", "promote", each.Node));
+        }
     }
 
     /// <summary>

@@ -25,6 +25,7 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
         output.WriteLine();
     }
 
+    /// <summary>Prints the totals.</summary>
     /// <returns>The exit code.</returns>
     public int Finish()
     {
@@ -33,7 +34,8 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
         output.WriteLine(
             $"{Words.Count(_scenarios, "scenario")}, {_unfinished} unfinished; {Words.Count(_compared, "phase")} "
             + $"compared, {_skipped} not compared; {Words.Count(_unlisted, "unlisted difference")}");
-        return _unlisted > 0 ? ExitCode.ClaimFailed : _unfinished > 0 ? ExitCode.Undecided : ExitCode.Success;
+        if (_unlisted > 0) return ExitCode.ClaimFailed;
+        return _unfinished > 0 ? ExitCode.Undecided : ExitCode.Success;
     }
 
     private void Add(ComparedPhase phase)
@@ -50,6 +52,7 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
         output.WriteLine(
             $"  {title}: {Words.Count(phase.Pacemaker.Actions.Count, "action")} on Pacemaker, "
             + $"{phase.Ocf.Actions.Count} on Ocf");
+        // The key is the name of the known difference, or null for the differences that the documentation omits.
         var byName = phase.Differences.ToLookup(each => KnownDifference.NameOf(each, phase));
         foreach (var same in byName)
         {
@@ -63,27 +66,36 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
             else _known[same.Key] = _known.GetValueOrDefault(same.Key) + 1;
         }
 
-        Write("Pacemaker", phase.Pacemaker, showsAll || byName.Contains(null));
-        Write("Ocf", phase.Ocf, showsAll || byName.Contains(null));
-        var down = phase.Pacemaker.Outages.Concat(phase.Ocf.Outages).Select(each => each.Resource).Distinct()
-            .Select(id => $"{id} {Downtime(phase.Pacemaker, id)} / {Downtime(phase.Ocf, id)}").ToList();
+        var showsActions = showsAll || byName.Contains(null);
+        Write("Pacemaker", phase.Pacemaker, showsActions);
+        Write("Ocf", phase.Ocf, showsActions);
+        var interrupted = phase.Pacemaker.Outages.Concat(phase.Ocf.Outages).Select(each => each.Resource).Distinct();
+        var down = interrupted
+            .Select(id => $"{id} {Downtime(phase.Pacemaker, id)} / {Downtime(phase.Ocf, id)}")
+            .ToList();
         if (phase.Line > 0 && down.Count > 0)
             output.WriteLine($"    downtime in seconds, Pacemaker / Ocf: {string.Join(", ", down)}");
     }
 
+    /// <summary>Prints the commands that a stack refused and, if asked, its actions and fencings by time.</summary>
     private void Write(string stack, Reaction side, bool withActions)
     {
         foreach (var refusal in side.Refusals.Distinct()) output.WriteLine($"    on {stack} {refusal}");
-        var actions = side.Actions.Select(call => (call.Begin, $"{Reaction.TextOf(call)} {call.Resource}@{call.Node}"))
-            .Concat(side.Fencings.Select(each => (each.At, $"fence {each.Subject}"))).Order().ToList();
+        var calls = side.Actions.Select(
+            call => (At: call.Begin, Text: $"{Reaction.TextOf(call)} {call.Resource}@{call.Node}"));
+        var fencings = side.Fencings.Select(each => (At: each.At, Text: $"fence {each.Subject}"));
+        var actions = calls.Concat(fencings).Order().ToList();
         if (withActions && actions.Count > 0)
-            output.WriteLine($"    {stack}: {string.Join(", ", actions.Select(each => each.Item2))}");
+            output.WriteLine($"    {stack}: {string.Join(", ", actions.Select(each => each.Text))}");
     }
 
-    private static string Downtime(Reaction side, string resource) => side.After.Any(each => each.Resource == resource)
-        ? side.Outages.Where(each => each.Resource == resource).Sum(each => each.End - each.Begin)
-            .ToString("0.0", CultureInfo.InvariantCulture)
-        : "stopped";
+    private static string Downtime(Reaction side, string resource)
+    {
+        var isActiveAtEnd = side.After.Any(each => each.Resource == resource);
+        if (!isActiveAtEnd) return "stopped";
+        var seconds = side.Outages.Where(each => each.Resource == resource).Sum(each => each.End - each.Begin);
+        return seconds.ToString("0.0", CultureInfo.InvariantCulture);
+    }
 
     private static string Describe(Difference it)
     {

@@ -15,6 +15,7 @@ internal sealed class Dependencies
 {
     private readonly Dictionary<string, Resource> _resources;
     private readonly HashSet<(string Action, string First, string ThenAction, string Then)> _orders = [];
+    // The pairs of resources that must not share a node, each in both directions.
     private readonly HashSet<(string, string)> _rivals = [];
 
     public Dependencies(string clusterFile)
@@ -22,22 +23,14 @@ internal sealed class Dependencies
         Cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(clusterFile), "cluster.yaml").Value?.Cluster
             ?? throw new CommandFailure(ExitCode.Usage, "a recording is damaged; compare again without --reuse");
         _resources = Cluster.Resources.ToDictionary(LabAgents.ScenarioIdOf);
-        foreach (var members in Cluster.Groups.Select(group => MembersOf(group.Id)))
-        foreach (var (first, then) in members.SelectMany((one, i) => members.Skip(i + 1).Select(next => (one, next))))
-        foreach (var action in (string[])["start", "promote"])
-            Add(action, first, action, then, isSymmetrical: true);
-        foreach (var order in Cluster.Orders)
-        foreach (var first in order.Firsts.SelectMany(MembersOf))
-        foreach (var then in MembersOf(order.Then))
-            Add(order.FirstAction, first, order.ThenAction, then, order.Symmetrical);
-        foreach (var apart in Cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
-        foreach (var one in MembersOf(apart.Dependent))
-        foreach (var other in MembersOf(apart.Primary))
-            _rivals.UnionWith([(one, other), (other, one)]);
+        AddGroupOrders();
+        AddOrderConstraints();
+        AddAntiColocations();
     }
 
     public ClusterConfiguration Cluster { get; }
 
+    /// <summary>The pairs of resources in which the second is ordered after a start or promotion of the first.</summary>
     private IEnumerable<(string, string)> Sequences =>
         _orders.Where(each => !IsDown(each.Action)).Select(each => (each.First, each.Then));
 
@@ -45,12 +38,17 @@ internal sealed class Dependencies
 
     public static bool IsDown(string action) => action is "stop" or "demote";
 
+    /// <summary>Returns whether <paramref name="then"/> may have to wait for <paramref name="first"/>.</summary>
     public bool Relates(RecordedCall first, RecordedCall then)
     {
         var isHandover = IsDown(first.Action) && then.Action is "start" or "promote" or "migrate_from";
         if (first.Resource == then.Resource)
-            return first.Node != then.Node && (isHandover || (first.Action, then.Action)
-                is ("demote", "stop") or ("start", "promote") or ("migrate_to", "migrate_from"));
+        {
+            if (first.Node == then.Node) return false;
+            return isHandover || (first.Action, then.Action)
+                is ("demote", "stop") or ("start", "promote") or ("migrate_to", "migrate_from");
+        }
+
         var thenAction = then.Action == "migrate_from" ? "start" : then.Action;
         return _orders.Contains((first.Action, first.Resource, thenAction, then.Resource))
             || (isHandover && first.Node == then.Node && AreRivals(first.Resource, then.Resource));
@@ -68,9 +66,11 @@ internal sealed class Dependencies
         from dependent in MembersOf(each.Dependent)
         select (primary, dependent)));
 
+    /// <summary>Returns the members that come after the resource in its group.</summary>
     public IEnumerable<string> MembersBehind(string resource) =>
         Cluster.Groups.SelectMany(group => MembersOf(group.Id).SkipWhile(each => each != resource).Skip(1));
 
+    /// <summary>Searches the directed graph breadth first for a path from one resource to another.</summary>
     private static bool Reaches(string from, string to, IEnumerable<(string From, string To)> edges)
     {
         List<string> reached = [from];
@@ -82,8 +82,41 @@ internal sealed class Dependencies
     private static string Opposite(string action) =>
         action switch { "start" => "stop", "stop" => "start", "promote" => "demote", _ => "promote" };
 
+    /// <summary>Returns whether two resources compete for a node, by an anti-colocation or for its capacity.</summary>
     private bool AreRivals(string one, string other) => _rivals.Contains((one, other))
         || (this[one] is { Utilization.Count: > 0 } && this[other] is { Utilization.Count: > 0 });
+
+    /// <summary>Orders each member of a group before all later members.</summary>
+    private void AddGroupOrders()
+    {
+        foreach (var members in Cluster.Groups.Select(group => MembersOf(group.Id)))
+        {
+            for (var i = 0; i < members.Length; i++)
+            {
+                foreach (var later in members.Skip(i + 1))
+                {
+                    Add("start", members[i], "start", later, isSymmetrical: true);
+                    Add("promote", members[i], "promote", later, isSymmetrical: true);
+                }
+            }
+        }
+    }
+
+    private void AddOrderConstraints()
+    {
+        foreach (var order in Cluster.Orders)
+            foreach (var first in order.Firsts.SelectMany(MembersOf))
+                foreach (var then in MembersOf(order.Then))
+                    Add(order.FirstAction, first, order.ThenAction, then, order.Symmetrical);
+    }
+
+    private void AddAntiColocations()
+    {
+        foreach (var colocation in Cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
+            foreach (var dependent in MembersOf(colocation.Dependent))
+                foreach (var primary in MembersOf(colocation.Primary))
+                    _rivals.UnionWith([(dependent, primary), (primary, dependent)]);
+    }
 
     private void Add(string action, string first, string thenAction, string then, bool isSymmetrical)
     {
@@ -91,6 +124,7 @@ internal sealed class Dependencies
         if (isSymmetrical) _orders.Add((Opposite(thenAction), then, Opposite(action), first));
     }
 
+    /// <summary>Returns the primitive resources that the id of a primitive, a group or a clone stands for.</summary>
     private string[] MembersOf(string id) =>
     [
         .. from each in Cluster.Groups

@@ -20,6 +20,7 @@ internal enum DifferenceKind
 /// <param name="Pacemaker">What happened under Pacemaker; empty for nothing.</param>
 internal sealed record Difference(DifferenceKind Kind, string Resource, string Node, string Pacemaker, string Ocf)
 {
+    /// <summary>In a difference in order, the value for the stack that waited for <see cref="First"/>.</summary>
     public const string Waits = "waits";
 
     /// <summary>The action that waits, has the variable, or is the subject of the notification.</summary>

@@ -7,8 +7,10 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class GeneratedEvents
 {
+    /// <summary>The step that lets the cluster settle, which ends a phase of the comparison.</summary>
     private const string Rest = "wait: {until: stable, for: 3s}";
 
+    /// <summary>Returns the YAML text of the scenario for a seed.</summary>
     public static string Write(ulong seed)
     {
         var random = new RandomSource(new SeededChoices(seed), "comparison", owner: "");
@@ -45,13 +47,15 @@ internal static class GeneratedEvents
             """;
     }
 
+    /// <summary>Chooses a random event for the item. Returns its description, and its scenario steps as YAML.</summary>
     private static (string Summary, string[] Steps) Draw(RandomSource random, GeneratedResources.Item item)
     {
         var id = random.OneOf<string>(item.Members);
         var node = random.OneOf("n1", "n1", "n2", "n3");
         var others = string.Join(", ", ((string[])["n1", "n2", "n3"]).Where(each => each != node));
         var hasRoles = item.Shape == GeneratedResources.Shape.Promotable;
-        var host = hasRoles ? $"primary({id})" : item.IsClone ? node : $"owner({id})";
+        var ordinaryHost = item.IsClone ? node : $"owner({id})";
+        var host = hasRoles ? $"primary({id})" : ordinaryHost;
         var how = random.OneOf("hang", "fail");
         var cleanup = $"config: {{cleanup: {id}}}";
         var die = $"fail-resource: {{id: {id}, node: {host}, how: die}}";

@@ -11,6 +11,7 @@ internal sealed class GeneratedResources
     private const string Timeouts = "start-timeout: 6s, stop-timeout: 6s, monitor-timeout: 6s";
 
     private readonly RandomSource _random;
+    // The lower of the next item's two location scores. The higher one is twice as much.
     private int _score = 1;
 
     public GeneratedResources(RandomSource random)
@@ -46,13 +47,13 @@ internal sealed class GeneratedResources
 
     public List<string> Constraints { get; } = [];
 
+    /// <summary>Adds the item to <see cref="Resources"/>, with random clone options or two preferred nodes.</summary>
     private void Define(Item item)
     {
         var first = _random.Below(3);
         var second = (first + _random.Between(1, 2)) % 3;
         var place = item.IsClone
-            ? $"clone: {{interleave: {_random.OneOf("true", "true", "false")}, notify: {_random.OneOf("true", "false")}"
-                + (item.Shape == Shape.Promotable ? ", promotable: true}" : "}")
+            ? ChooseCloneOptions(item.Shape)
             : $"prefer: {{n{first + 1}: {2 * _score}, n{second + 1}: {_score}}}";
         _score *= 4;
         var members = item.Members.Select(id => Primitive(id, item.Shape)).ToList();
@@ -61,14 +62,27 @@ internal sealed class GeneratedResources
             : $"{{{members[0]}, {place}}}");
     }
 
-    private string Primitive(string id, Shape shape) =>
-        $"id: {id}, {Timeouts}, "
-        + (shape == Shape.Promotable
-            ? "agent: \"ocf:heartbeat:Stateful\", monitor: 1s"
-            : "agent: \"ocf:heartbeat:Dummy\", monitor: 2s")
-        + (shape == Shape.Migrating ? ", meta: {allow-migrate: true}"
-            : _random.OneOf("", "", "", ", meta: {migration-threshold: 1}"));
+    private string ChooseCloneOptions(Shape shape)
+    {
+        var interleave = _random.OneOf("true", "true", "false");
+        var notify = _random.OneOf("true", "false");
+        var ending = shape == Shape.Promotable ? ", promotable: true}" : "}";
+        return $"clone: {{interleave: {interleave}, notify: {notify}" + ending;
+    }
 
+    /// <summary>Returns the YAML fields of a primitive resource, without the enclosing braces.</summary>
+    private string Primitive(string id, Shape shape)
+    {
+        var agent = shape == Shape.Promotable
+            ? "agent: \"ocf:heartbeat:Stateful\", monitor: 1s"
+            : "agent: \"ocf:heartbeat:Dummy\", monitor: 2s";
+        var meta = shape == Shape.Migrating
+            ? ", meta: {allow-migrate: true}"
+            : _random.OneOf("", "", "", ", meta: {migration-threshold: 1}");
+        return $"id: {id}, {Timeouts}, " + agent + meta;
+    }
+
+    /// <summary>Adds an order constraint, a colocation constraint, or both, between the item and an earlier one.</summary>
     private void Relate(Item item, Item earlier)
     {
         var followsRole = earlier.Shape == Shape.Promotable && !item.IsClone;
@@ -85,6 +99,8 @@ internal sealed class GeneratedResources
         Constraints.AddRange(chosen.Select(each => $"{{{each}}}"));
     }
 
+    /// <summary>A top-level resource: a primitive, a group or a clone.</summary>
+    /// <param name="Members">The ids of its primitive resources.</param>
     public sealed record Item(string Id, Shape Shape, string[] Members)
     {
         public bool IsClone => Shape is Shape.Clone or Shape.Promotable;

@@ -2,7 +2,11 @@ using Ocf.Lab;
 
 namespace Ocf.Cli;
 
-/// <summary>The <see cref="KnownDifference"/>s in the environment of an agent. <c>docs/reference/pacemaker-differences.md</c> explains each under its name. In a difference, <c>Pacemaker</c> and <c>Ocf</c> hold the variable's value under that stack, and are empty if the stack does not set it.</summary>
+/// <summary>
+/// The <see cref="KnownDifference"/>s in the environment of an agent. <c>docs/reference/pacemaker-differences.md</c>
+/// explains each under its name. In a difference, <c>Pacemaker</c> and <c>Ocf</c> hold the variable's value under that
+/// stack, and are empty if the stack does not set it.
+/// </summary>
 internal static class KnownVariables
 {
     /// <summary>The actions of a clone's transition, in the order in which they are carried out.</summary>
@@ -28,15 +32,24 @@ internal static class KnownVariables
             it is { Variable: "CRM_meta_timeout", Action: "reload", Pacemaker: "20000" }
             && it.Ocf == $"{phase.After[it.Resource]?.StartTimeout.TotalMilliseconds}"),
         new("instance-number", (it, _) => it is { Variable: "CRM_meta_clone", Pacemaker: not "", Ocf: "0" }),
-        new("promoted-monitor", (it, phase) =>
-            it is { Variable: "CRM_meta_interval" or "CRM_meta_role", Calls: var (a, b) }
-            && Reaction.Meta(a, "role") == "Promoted" && phase.After[it.Resource] is { Monitor: var interval }
-            && Reaction.Meta(a, "interval") == $"{interval.TotalMilliseconds + 1000}"
-            && Reaction.Meta(b, "interval") == $"{interval.TotalMilliseconds}"),
-        new("transition-bounds", (it, phase) => it.Calls is var (theirs, ours)
-            && it.Variable.Split('_') is ["CRM", "meta", "notify", var list, "uname" or "resource"]
-            && Lists.Contains(list) && StateAt(theirs, phase) == StateAt(ours, phase)),
+        new("promoted-monitor", IsPromotedMonitorVariable),
+        new("transition-bounds", IsEquivalentNotificationList),
     ];
+
+    /// <summary>Matches the monitor of a primary, which on Pacemaker has a role and a second more as interval.</summary>
+    private static bool IsPromotedMonitorVariable(Difference it, ComparedPhase phase) =>
+        it is { Variable: "CRM_meta_interval" or "CRM_meta_role", Calls: var (pacemakerCall, ocfCall) }
+        && Reaction.Meta(pacemakerCall, "role") == "Promoted"
+        && phase.After[it.Resource] is { Monitor: var interval }
+        && Reaction.Meta(pacemakerCall, "interval") == $"{interval.TotalMilliseconds + 1000}"
+        && Reaction.Meta(ocfCall, "interval") == $"{interval.TotalMilliseconds}";
+
+    /// <summary>Matches notification lists that differ, but imply the same active and promoted instances.</summary>
+    private static bool IsEquivalentNotificationList(Difference it, ComparedPhase phase) =>
+        it.Calls is var (pacemakerCall, ocfCall)
+        && it.Variable.Split('_') is ["CRM", "meta", "notify", var list, "uname" or "resource"]
+        && Lists.Contains(list)
+        && StateAt(pacemakerCall, phase) == StateAt(ocfCall, phase);
 
     /// <summary>Returns the value that Pacemaker implies by leaving the variable unset, or null if there is none.</summary>
     private static string? DefaultOf(Difference it, ComparedPhase phase) => it.Variable switch
@@ -56,9 +69,9 @@ internal static class KnownVariables
     {
         var action = call.Action == "notify" ? Reaction.Meta(call, "notify_operation") : call.Action;
         var done = Phases.TakeWhile(each => each != action);
-        return (
-            Text(Nodes("active").Except(Changed("stop")).Union(Changed("start"))),
-            Text(Nodes("promoted").Except(Changed("demote")).Union(Changed("promote"))));
+        var activeNodes = Nodes("active").Except(Changed("stop")).Union(Changed("start"));
+        var promotedNodes = Nodes("promoted").Except(Changed("demote")).Union(Changed("promote"));
+        return (Text(activeNodes), Text(promotedNodes));
 
         string[] Nodes(string list) =>
             Reaction.Meta(call, $"notify_{list}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -68,8 +81,15 @@ internal static class KnownVariables
 
         string Text(IEnumerable<string> nodes) => string.Join(' ', nodes.Where(Counts).Order(StringComparer.Ordinal));
 
-        // Leaves out nodes in another partition, and other instances that start or stop in the same phase: those may do so before, with or after the instance of this call.
-        bool Counts(string node) => node == call.Node || !(phase.AreApart(node, call.Node)
-            || (action is "start" or "stop" && phase.Ocf.CallsOf(call.Resource, node, action).Any()));
+        // Leaves out nodes in another partition, and other instances that start or stop in the same phase, because they
+        // may do so before, with or after the instance of this call.
+        bool Counts(string node)
+        {
+            if (node == call.Node) return true;
+            if (phase.AreApart(node, call.Node)) return false;
+            var changesInSamePhase =
+                action is "start" or "stop" && phase.Ocf.CallsOf(call.Resource, node, action).Any();
+            return !changesInSamePhase;
+        }
     }
 }

@@ -7,8 +7,10 @@ namespace Ocf.Cli;
 /// <param name="from">The settled point at which this part begins; null for the start of the cluster.</param>
 internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
 {
+    /// <summary>The active instances at the start of this part.</summary>
     public IReadOnlyList<RecordedInstance> Before => from?.Placement ?? [];
 
+    /// <summary>The active instances at the end of this part.</summary>
     public IReadOnlyList<RecordedInstance> After => to.Placement;
 
     public IReadOnlyList<RecordedView> Views => to.Views;
@@ -29,6 +31,7 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public static string TextOf(RecordedCall call) =>
         call.Action + call.ExitCode switch { 0 => "", null => "(killed)", var code => $"({code})" };
 
+    /// <summary>Returns a meta attribute from the call's environment, or an empty string if it is not set.</summary>
     public static string Meta(RecordedCall call, string name) =>
         call.Environment.GetValueOrDefault($"OCF_RESKEY_CRM_meta_{name}", "").Trim();
 
@@ -63,13 +66,20 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public RecordedCall? LastCallOf(RecordedInstance instance) => recording.Calls.LastOrDefault(
         call => (call.Resource, call.Node) == (instance.Resource, instance.Node) && call.Begin < to.At);
 
-    /// <summary>Returns whether a monitor that ended before the instance's first action reported a state that differs from the placement in <see cref="Before"/>.</summary>
-    private bool MonitorFoundUnexpectedRole(string resource, string node) =>
-        CallsOf(resource, node, "monitor").Any(call => call.End <= ActionsOf(resource, node).FirstOrDefault()?.Begin
-            && !Before.Contains(new(resource, node, call.ExitCode == AgentVerdict.RunningPromoted)));
+    /// <summary>
+    /// Returns whether a monitor that ended before the instance's first action reported a state that differs from the
+    /// placement in <see cref="Before"/>.
+    /// </summary>
+    private bool MonitorFoundUnexpectedRole(string resource, string node)
+    {
+        var firstActionBegin = ActionsOf(resource, node).FirstOrDefault()?.Begin;
+        return CallsOf(resource, node, "monitor").Any(call => call.End <= firstActionBegin
+            && !Before.Contains(new(resource, node, IsPromoted: call.ExitCode == AgentVerdict.RunningPromoted)));
+    }
 
     private static bool IsFailure(RecordedCall call, string resource, string node) =>
-        (call.Resource, call.Node) == (resource, node) && call.ExitCode is not (0 or AgentVerdict.RunningPromoted)
+        (call.Resource, call.Node) == (resource, node)
+        && call.ExitCode is not (0 or AgentVerdict.RunningPromoted)
         && call is not { Action: "probe", ExitCode: AgentVerdict.NotRunning };
 
     private bool Has(double time) => time >= (from?.At ?? 0) && time < to.At;

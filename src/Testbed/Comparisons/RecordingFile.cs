@@ -4,7 +4,7 @@ using Ocf.Lab;
 
 namespace Ocf.Cli;
 
-/// <summary>A <see cref="Recording"/> as JSON.</summary>
+/// <summary>Writes a <see cref="Recording"/> to a JSON file, and reads it back.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true)]

@@ -10,7 +10,8 @@ internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
 {
     public IEnumerable<ComparedPhase> Phases()
     {
-        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous phase; the first starts with the cluster, which is written as null.
+        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous phase.
+        // The first phase starts with the cluster, for which these are null.
         RecordedRest? theirs = null, ours = null;
         foreach (var next in Ocf.Rests)
         {
@@ -18,8 +19,12 @@ internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
             // Skip a step before which Pacemaker had not settled, or which it reached in another order.
             if (same is null || same.At < theirs?.At) continue;
             yield return new ComparedPhase(
-                ours?.Line ?? 0, ours?.Verb ?? "", new Reaction(Pacemaker, theirs, same), new Reaction(Ocf, ours, next),
-                new Dependencies((ours ?? next).ClusterFile), new Dependencies(next.ClusterFile));
+                ours?.Line ?? 0,
+                ours?.Verb ?? "",
+                new Reaction(Pacemaker, theirs, same),
+                new Reaction(Ocf, ours, next),
+                new Dependencies((ours ?? next).ClusterFile),
+                new Dependencies(next.ClusterFile));
             theirs = same;
             ours = next;
         }

@@ -5,7 +5,10 @@ using Spectre.Console;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf demo</c>: three simulated nodes, an address, and a cable that is pulled.</summary>
+/// <summary>
+/// <c>ocf demo</c>: shows newcomers how three simulated nodes keep an IP address available when a network cable is
+/// pulled.
+/// </summary>
 internal static class DemoCommand
 {
     public static Command Create(Terminal terminal)

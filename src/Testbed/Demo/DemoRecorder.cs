@@ -37,16 +37,20 @@ internal sealed class DemoRecorder(Scenario scenario)
         _frames.Add(new DemoFrame(at, nodes, what, text));
     }
 
-    private DemoNode Snapshot(NodeId node, IFacts facts) => new(
-        scenario.Cluster.NameOf(node),
-        facts.HasPower(node),
-        facts.IsUp(node),
-        facts.Quorate(node),
-        facts.Fenced(node),
-        facts.ViewOf(node) is { } view ? Names(view.Nodes) : "",
-        string.Join(' ', scenario.Cluster.Resources
+    private DemoNode Snapshot(NodeId node, IFacts facts)
+    {
+        var activeResources = scenario.Cluster.Resources
             .Where(resource => facts.ActiveOn(resource.Index).Contains(node))
-            .Select(resource => resource.Id)));
+            .Select(resource => resource.Id);
+        return new DemoNode(
+            scenario.Cluster.NameOf(node),
+            facts.HasPower(node),
+            facts.IsUp(node),
+            facts.Quorate(node),
+            facts.Fenced(node),
+            facts.ViewOf(node) is { } view ? Names(view.Nodes) : "",
+            string.Join(' ', activeResources));
+    }
 
     private string Names(NodeSet nodes) => string.Join(' ', nodes.Select(scenario.Cluster.NameOf));
 }

@@ -12,6 +12,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class DemoTimeline
 {
+    // The layout, in pixels. Left, Right and Top are the margins around the bands.
     private const int Width = 960;
     private const int Left = 80;
     private const int Right = 20;
@@ -19,6 +20,7 @@ internal static class DemoTimeline
     private const int RowHeight = 52;
     private const int LineHeight = 18;
 
+    /// <summary>The entries of the legend: a label, and the colour and height of its swatch.</summary>
     private static readonly (string State, string Color, int Height)[] Legend =
     [
         ("quorate", "#44aa99", 14), ("no quorum", "#ddcc77", 14), ("starting", "#88ccee", 14), ("off", "#cc6677", 14),
@@ -48,9 +50,11 @@ internal static class DemoTimeline
         [.. frames.Where(frame => frame.What is not null && !IsDefault(frame.What, frame.At))];
 
     /// <summary>Returns whether an event is a new view, the start of a daemon, or the initial power-on.</summary>
-    private static bool IsDefault(Happening what, TimeSpan at) => what
-        is ViewChanged { IsNew: true } or DaemonChanged { IsRunning: true }
-        || (what is PowerChanged { IsOn: true } && at == TimeSpan.Zero);
+    private static bool IsDefault(Happening what, TimeSpan at)
+    {
+        var isInitialPowerOn = what is PowerChanged { IsOn: true } && at == TimeSpan.Zero;
+        return isInitialPowerOn || what is ViewChanged { IsNew: true } or DaemonChanged { IsRunning: true };
+    }
 
     private static void DrawLegend(XmlWriter svg)
     {
@@ -63,6 +67,7 @@ internal static class DemoTimeline
         }
     }
 
+    /// <summary>Draws the bands of a node, with one segment for the time between each frame and the next.</summary>
     private static void DrawNode(XmlWriter svg, IReadOnlyList<DemoFrame> frames, int node)
     {
         var y = Top + node * RowHeight;
@@ -85,6 +90,7 @@ internal static class DemoTimeline
             Text(svg, Left + (Width - Left - Right) * second / end.TotalSeconds, y + 14, $"{second} s", "middle");
     }
 
+    /// <summary>Draws the dashed line of an event, and its entry in the list below the axis.</summary>
     private static void DrawEvent(XmlWriter svg, IReadOnlyList<DemoFrame> frames, DemoFrame frame, int index, int axis)
     {
         var x = X(frames, frame.At);
@@ -107,6 +113,7 @@ internal static class DemoTimeline
 
     private static string LegendColor(string state) => Array.Find(Legend, entry => entry.State == state).Color;
 
+    /// <summary>Converts a virtual time to a horizontal position. The last frame lies at the right margin.</summary>
     private static double X(IReadOnlyList<DemoFrame> frames, TimeSpan at) =>
         Left + (Width - Left - Right) * (at / frames[^1].At);
 

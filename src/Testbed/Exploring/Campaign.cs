@@ -22,6 +22,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
 
     public Shard Shard => shard;
 
+    /// <summary>Searches one scenario, and returns the sum of the results of its runs.</summary>
     /// <param name="seeds">The seeds of the whole campaign, of which this shard runs its part.</param>
     /// <param name="enough">The time after which no new seed is started; null to run all seeds.</param>
     public Tally Run(
@@ -40,6 +41,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
             ? shard.Of(seeds)
             : shard.Of(seeds).TakeWhile(_ => clock.Elapsed < enough);
 
+        // Runs on a worker thread. The strategy may make many runs with one seed, and calls back for each.
         Tally Explore(ulong seed)
         {
             var found = new Tally(scenario.FileName, scenario.Name, digest, scenario.Outcome);
@@ -51,8 +53,9 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                 RunTrace? trace = null;
                 if (record) (run, trace) = RunTrace.Record(scenario, seed, options, ProgramText.Identity, words);
                 else run = ScenarioRunner.Run(scenario, seed, options);
-                if (scenario.Outcome == Outcome.Pass && found.Runs == found.Held
-                    && FailureGroups.Headline(run) is { } line) progress.NoteFailure($"{scenario.Name}, {line}");
+                var hasHeldSoFar = found.Runs == found.Held;
+                if (scenario.Outcome == Outcome.Pass && hasHeldSoFar && FailureGroups.Headline(run) is { } line)
+                    progress.NoteFailure($"{scenario.Name}, {line}");
                 found.Add(seed, found.Runs, run, repeat, trace);
                 found.ChoicePoints = Math.Max(found.ChoicePoints, reordering?.Window?.ChoicePoints ?? 0);
                 if (found.Runs > 1) progress.Advance($"{scenario.Name}, run {found.Runs} of seed {seed}", count: 0);
@@ -70,6 +73,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
         void Take(Tally found)
         {
             tally.Add(found);
+            // Progress is counted in seeds, or in time if the search has a time limit.
             var now = enough is null ? tally.Seeds : Math.Min(Ticks(clock.Elapsed), Ticks(enough.Value));
             progress.Advance($"{scenario.Name}, {Words.Number(tally.Failed + tally.Bugs)} failed", now - shown);
             shown = now;

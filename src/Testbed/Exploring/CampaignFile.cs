@@ -18,6 +18,7 @@ internal static class CampaignFile
         return Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(name)}{part}{Path.GetExtension(name)}");
     }
 
+    /// <summary>Writes the report as JSON, JUnit XML and CSV. Returns the path of the JSON file.</summary>
     public static string Write(string folder, CampaignReport report)
     {
         var path = PathOf(folder, report.Shard);
@@ -53,15 +54,20 @@ internal static class CampaignFile
 
     public static CampaignReport Read(string path) => Read(path, CampaignJson.Format, ReadReport);
 
-    /// <summary>Parses a result file with <c>read</c>. Fails the command unless the file has the expected format and was written by this version of the program.</summary>
+    /// <summary>
+    /// Parses a result file with <c>read</c>. Fails the command unless the file has the expected format and was written
+    /// by this version of the program.
+    /// </summary>
     public static T Read<T>(string path, string format, Func<JsonElement, T> read) => Open(path, json =>
-        Text(json, "format") == format && Text(json, "version") == VersionAction.Version
-            ? read(json)
-            : throw new CommandFailure(
-                ExitCode.Usage,
-                $"{path}:1:1: this is a result in the format {Text(json, "format")} of version " +
-                $"{Text(json, "version")}; this program is version {VersionAction.Version} and reads {format}"));
+    {
+        if (Text(json, "format") == format && Text(json, "version") == VersionAction.Version) return read(json);
+        throw new CommandFailure(
+            ExitCode.Usage,
+            $"{path}:1:1: this is a result in the format {Text(json, "format")} of version " +
+            $"{Text(json, "version")}; this program is version {VersionAction.Version} and reads {format}");
+    });
 
+    /// <summary>Calls <c>read</c> with the file's JSON, and reports a bad file as a usage error.</summary>
     private static T Open<T>(string path, Func<JsonElement, T> read)
     {
         try
@@ -134,9 +140,11 @@ internal static class CampaignFile
         Number(json, "worst"), json.GetProperty("worstSeed").GetUInt64());
 
     private static T Word<T>(JsonElement json, string name)
-        where T : struct, Enum => Enum.TryParse<T>(Text(json, name), ignoreCase: true, out var word)
-        ? word
-        : throw new FormatException($"'{Text(json, name)}' is no {name}");
+        where T : struct, Enum
+    {
+        if (Enum.TryParse<T>(Text(json, name), ignoreCase: true, out var word)) return word;
+        throw new FormatException($"'{Text(json, name)}' is no {name}");
+    }
 
     private static FoundFailure ReadFailure(JsonElement json) => new(
         json.GetProperty("seed").GetUInt64(), Number(json, "run"), json.GetProperty("atSeconds").GetDecimal(),

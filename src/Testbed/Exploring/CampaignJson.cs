@@ -26,8 +26,11 @@ internal static class CampaignJson
         json.WriteEndObject();
     }
 
-    public static string VerdictOf(LimitTally limit) =>
-        limit.Count == 0 ? "unseen" : limit.IsBroken ? "failed" : "held";
+    public static string VerdictOf(LimitTally limit)
+    {
+        if (limit.Count == 0) return "unseen";
+        return limit.IsBroken ? "failed" : "held";
+    }
 
     private static void Write(Utf8JsonWriter json, Tally tally)
     {

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 internal sealed record CampaignReport(
     string Seeds, Shard Shard, string Search, TimeSpan WallTime, IReadOnlyList<Tally> Scenarios)
 {
-    /// <summary>Whether a remark fails its scenario.</summary>
+    /// <summary>Whether a remark (a warning about the runs) fails its scenario, as <c>--strict</c> asks.</summary>
     public bool IsStrict { get; init; }
 
     /// <summary>The most severe exit code among the scenarios.</summary>
@@ -25,6 +25,7 @@ internal sealed record CampaignReport(
         }
     }
 
+    /// <summary>Returns whether the scenario counts as failed because of its remarks.</summary>
     public bool RemarksFail(Tally tally) =>
         IsStrict && tally.Outcome == Outcome.Pass && tally.ReportedRemarks.Count > 0;
 

@@ -29,9 +29,8 @@ internal static class CampaignTables
         {
             Properties = [("seeds", report.Seeds), ("search", report.Search), ("runs", Cell(tally.Runs))],
         };
-        return suite.AgreeingWith(
-            tally.Bugs == 0 && report.CodeOf(tally) == ExitCode.Success,
-            "no claim failed, although this scenario is meant to show that one does");
+        var isPassed = tally.Bugs == 0 && report.CodeOf(tally) == ExitCode.Success;
+        return suite.AgreeingWith(isPassed, "no claim failed, although this scenario is meant to show that one does");
     }
 
     private static JUnitCase Case(ClaimTally claim)
@@ -76,6 +75,9 @@ internal static class CampaignTables
                 "remark", remark.Remark.Subject, remark.KindName, failed: "", undecided: "", remark.FirstSeed);
     }
 
+    /// <summary>
+    /// Returns the result of a claim over all runs. "unseen" means that a <c>sometimes</c> claim was true in no run.
+    /// </summary>
     private static string ResultOf(ClaimTally claim)
     {
         if (claim.Failed > 0) return "failed";

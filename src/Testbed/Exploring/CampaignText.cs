@@ -48,6 +48,7 @@ internal static class CampaignText
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
     }
 
+    /// <summary>Prints how much of the possible orders of inputs a depth-first search has covered.</summary>
     private static void WriteCoverage(Tally tally, string assumedEqual, TextWriter writer)
     {
         writer.WriteLine($"  up to {Words.Count(tally.ChoicePoints, "choice point")} in a run");
@@ -65,7 +66,12 @@ internal static class CampaignText
 
     private static void Write(LimitTally limit, string repeat, Terminal terminal)
     {
-        var mark = limit.Count == 0 ? "unseen" : limit.IsBroken ? terminal.Bad("FAILED") : terminal.Good("held  ");
+        var mark = limit switch
+        {
+            { Count: 0 } => "unseen",
+            { IsBroken: true } => terminal.Bad("FAILED"),
+            _ => terminal.Good("held  "),
+        };
         var found = limit.Count == 0
             ? "never measured"
             : $"of {Words.Count(limit.Count, "value")} {Words.Number(limit.Below)} below, "

@@ -47,14 +47,15 @@ internal static class ExploreCommand
             var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
             // A time-limited search gets more seeds than it can finish, so that the time limit ends it.
             var defaultValue = parsed.GetValue(runs) ?? (enough is null ? DefaultRuns : MostSeeds);
-            var asked = parsed.GetValue(seed)
-                ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(defaultValue));
+            var chosenSeeds = parsed.GetValue(seed) ?? parsed.GetValue(seeds);
+            var asked = chosenSeeds ?? First(campaign.Search.SeedsFor(defaultValue));
             var report = Run(campaign, scenarios, asked, enough, terminal, stop);
             report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)
             {
                 CampaignTraces.Write(folder, report);
-                terminal.Error.WriteLine($"wrote {CampaignFile.Write(folder, report)}");
+                var resultPath = CampaignFile.Write(folder, report);
+                terminal.Error.WriteLine($"wrote {resultPath}");
             }
 
             Write(report, parsed.GetValue(format), terminal);

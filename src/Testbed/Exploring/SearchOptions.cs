@@ -6,6 +6,10 @@ using Ocf.Sim.Coyote;
 namespace Ocf.Cli;
 
 /// <summary>The search strategy and its parameters, as given on the command line.</summary>
+/// <param name="Strategy">
+/// <c>random</c>, <c>pct</c> (probabilistic concurrency testing, which gives links random priorities), <c>dfs</c>
+/// (depth-first search), or <c>coyote</c> (Microsoft Coyote makes the choices).
+/// </param>
 /// <param name="Slot">Inputs that a node receives within this time may be delivered in any order.</param>
 /// <param name="Depth">For pct, how many inputs must come in a certain order; for Coyote, the scheduler's bound.</param>
 /// <param name="From">The virtual time from which a depth-first search tries orders; null for the first fault.</param>
@@ -34,6 +38,7 @@ internal sealed record SearchOptions(
     /// <summary>The default options.</summary>
     public static SearchOptions Default => Read("");
 
+    /// <summary>The scheduler of the strategy <c>coyote</c>.</summary>
     public CoyoteScheduler Scheduler { get; init; }
 
     /// <summary>The maximum number of Coyote runs per seed; null for the default.</summary>
@@ -60,14 +65,22 @@ internal sealed record SearchOptions(
     private string WindowArguments =>
         (From is { } from ? $"--from {TimeText.Write(from)} " : "") + $"--span {TimeText.Write(Span)}";
 
-    private string SchedulerWords => Scheduler == CoyoteScheduler.Portfolio
-        ? ""
-        : $" --scheduler {Array.Find(Schedulers, each => each.Value == Scheduler).Word}" + Scheduler switch
+    /// <summary>The arguments that select Coyote's scheduler, with a leading space; empty for the default.</summary>
+    private string SchedulerWords
+    {
+        get
         {
-            CoyoteScheduler.Random => "",
-            CoyoteScheduler.DepthFirst => $" {WindowArguments} --orders {Orders}",
-            _ => $" --depth {Depth}",
-        };
+            if (Scheduler == CoyoteScheduler.Portfolio) return "";
+            var name = Array.Find(Schedulers, each => each.Value == Scheduler).Word;
+            var bounds = Scheduler switch
+            {
+                CoyoteScheduler.Random => "",
+                CoyoteScheduler.DepthFirst => $" {WindowArguments} --orders {Orders}",
+                _ => $" --depth {Depth}",
+            };
+            return $" --scheduler {name}" + bounds;
+        }
+    }
 
     /// <summary>The options that are needed to make the same runs again, as a user would type them.</summary>
     public override string ToString() => Strategy switch
@@ -90,6 +103,7 @@ internal sealed record SearchOptions(
     /// </summary>
     public int SeedsFor(int runs) => Strategy == Coyote && !IsExhaustive ? (runs - 1) / RunsPerSeed + 1 : runs;
 
+    /// <summary>Returns the command line that makes the runs of one seed again.</summary>
     public string Repeat(string file, ulong seed) => IsRandom
         ? new CommandText("sim run", file).RepeatSeed(seed)
         : $"{new CommandText("sim explore", file).RepeatSeed(seed)} {this}";

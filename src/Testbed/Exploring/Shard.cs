@@ -23,6 +23,7 @@ internal sealed record Shard(int Index, int Count)
         },
     };
 
+    /// <summary>Parses "I/N", where I counts from 1. Returns null if the text is not a valid shard.</summary>
     public static Shard? Parse(string text)
     {
         var parts = text.Split('/');

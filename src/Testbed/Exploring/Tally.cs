@@ -15,8 +15,10 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <summary>Each bound of the scenario's limits, with the command that repeats its worst seed.</summary>
     public List<(LimitTally Counts, string Repeat)> Limits { get; } = [];
 
+    /// <summary>The failed runs, grouped by their kind of failure.</summary>
     public FailureGroups Groups { get; } = new();
 
+    /// <summary>Counts the runs in which an exemption kept an invariant from being demanded.</summary>
     public ExcusedRuns Excused { get; } = new();
 
     public RemarkTally Remarks { get; } = new();
@@ -45,8 +47,10 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 
     public long Undecided { get; private set; }
 
+    /// <summary>The number of runs that ended with an internal error of Ocf.</summary>
     public long Bugs { get; private set; }
 
+    /// <summary>The number of runs that passed.</summary>
     public long Held => Runs - Failed - Undecided - Bugs;
 
     public long Events { get; private set; }

@@ -19,8 +19,7 @@ internal sealed class Twins(string file, int jobs)
         string[] arguments = ["sim", "hash", file, "--seeds", $"1..{runs}", "--jobs", $"{jobs}"];
         using var one = Start(plainly: false, arguments);
         using var other = Start(plainly: true, [.. arguments, "--backwards"]);
-        var hashes = await Task.WhenAll(
-            ReadAsync(one, runs, progress, stop), ReadAsync(other, runs, progress, stop));
+        var hashes = await Task.WhenAll(ReadAsync(one, runs, progress, stop), ReadAsync(other, runs, progress, stop));
         var different = new List<ulong>();
         for (var i = 0; i < runs; i++)
             if (hashes[0][i] != hashes[1][i])

@@ -3,7 +3,10 @@ using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>Writes every entry of a trace as it comes, so that runs of any length can be compared.</summary>
+/// <summary>
+/// Prints each entry of a run's trace as it happens, for <see cref="HashCommand"/>. It keeps none in memory, so runs of
+/// any length can be compared.
+/// </summary>
 internal sealed class WrittenTrace(TextWriter writer) : ITraceWindow
 {
     public bool Wants(long entry) => true;

@@ -17,7 +17,7 @@ internal sealed class FailoverLog
            select new Line(read.Value.At, read.Value.Fact),
     ];
 
-    /// <summary>The failover after the death of a node; null if the logs lack a phase of it.</summary>
+    /// <summary>Finds the failover after the death of a node. Returns null if the logs lack a phase of it.</summary>
     /// <param name="until">When the next node died.</param>
     public Failover? Find(string node, DateTimeOffset died, DateTimeOffset until)
     {

@@ -4,7 +4,10 @@ using ScottPlot.TickGenerators;
 
 namespace Ocf.Cli;
 
-/// <summary>The phases of a failover as a waterfall: each begins where the one before it ended.</summary>
+/// <summary>
+/// Plots the median duration of each failover phase as a waterfall chart, in which each bar begins where the previous
+/// one ends.
+/// </summary>
 internal static class FailoverPlot
 {
     private const int Width = 1000;

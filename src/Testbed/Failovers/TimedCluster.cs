@@ -54,6 +54,7 @@ internal sealed class TimedCluster : IDisposable
             _nodes.Add(new PinnedProcess(
                 At($"s{i}"), "node", "run", "--config", At("cluster.yaml"), "--node", $"n{i}", "--data", At($"d{i}"),
                 "--socket", At($"s{i}"), "--agents", _folder.FullName, "--no-realtime"));
+        // Wait until the resource has started, and the agent has been called on every node.
         await UntilAsync(all => all.Any(each => each.Action == "start"), stop);
         await UntilAsync(all => all.DistinctBy(each => each.Node).Count() == Nodes, stop);
         await Task.Delay(TimeSpan.FromSeconds(2), stop);
@@ -65,7 +66,8 @@ internal sealed class TimedCluster : IDisposable
     /// <returns>How long that took beyond the time of the agent.</returns>
     public async Task<TimeSpan> MoveAsync(CancellationToken stop)
     {
-        var currentNumber = Read().Last(each => each.Action == "start").Node[^1] - '0';
+        var currentNode = Read().Last(each => each.Action == "start").Node;
+        var currentNumber = currentNode[^1] - '0';
         var target = $"n{currentNumber % Nodes + 1}";
         // One node issues a full round of moves, and then the next node takes over.
         var issuerNumber = _turn / Nodes % Nodes + 1;
@@ -85,7 +87,8 @@ internal sealed class TimedCluster : IDisposable
         var isMoveDue = _turn % 10 == 0;
         _turn++;
         if (isMoveDue) await MoveAsync(stop);
-        var node = (await UntilAsync(all => all[^1].Action == "monitor", stop))[^1].Node;
+        var actionsUntilMonitor = await UntilAsync(all => all[^1].Action == "monitor", stop);
+        var node = actionsUntilMonitor[^1].Node;
         var failed = DateTime.UtcNow;
         await File.WriteAllTextAsync(At($"{node}.state"), "", stop);
         var actions = await UntilAsync(all => all.Any(each => each.Action == "start" && each.Began > failed), stop);
@@ -134,6 +137,7 @@ internal sealed class TimedCluster : IDisposable
         throw new CommandFailure(ExitCode.ClaimFailed, "the resource was not started within a minute");
     }
 
+    /// <summary>Parses the agent's log. The text after the last newline is skipped, as it may be incomplete.</summary>
     private Run[] Read() =>
     [
         .. from line in File.ReadAllText(At("actions")).Split('\n').SkipLast(1)
