@@ -9,7 +9,8 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed record ArbiterStatus(string Fingerprint, string Address, int Port, AdmittedCluster[] Clusters);
 
-/// <param name="Fingerprints">Two while the cluster replaces its key.</param>
+/// <summary>The status of one cluster that the arbiter serves.</summary>
+/// <param name="Fingerprints">The fingerprints of its admitted keys; two while the cluster replaces its key.</param>
 /// <param name="Vote">The newest grant that the arbiter keeps; null if there is none.</param>
 /// <param name="Warnings">
 /// Warnings about other clusters that use the same name and key; null if the running arbiter is of release 0.2.0.
@@ -24,6 +25,7 @@ internal sealed record ConnectedNode(int Number, string Address);
 /// <param name="Epoch">The epoch of that partition's view.</param>
 internal sealed record GrantedVote(ulong Epoch, int[] Nodes)
 {
+    /// <summary>Describes a grant to these members; returns null if there are none.</summary>
     public static GrantedVote? Of(ViewId view, NodeSet members)
     {
         var nodes = new List<int>();

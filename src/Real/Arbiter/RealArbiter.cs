@@ -13,11 +13,15 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class RealArbiter : IArbiterPorts, IDisposable
 {
-    /// <summary>A cluster file may name one arbiter in two ways. A further connection closes the oldest.</summary>
+    /// <summary>
+    /// The limit for one node from one address. It is two because a cluster file may name one arbiter in two ways. A
+    /// further connection closes the oldest.
+    /// </summary>
     public const int MaxConnectionsPerAddress = 2;
 
     /// <summary>
-    /// Cloned machines connect as the same node from other addresses, and must not displace the original.
+    /// The limit for one node from all addresses. It is higher because cloned machines connect as the same node from
+    /// other addresses, and must not displace the original.
     /// </summary>
     public const int MaxConnectionsPerNode = MaxConnectionsPerAddress * VoteService.MaxHistories;
 
@@ -28,6 +32,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     private readonly Admissions _admissions;
     private readonly FileDisk _disk;
     private readonly ArbiterHost _host;
+
+    /// <summary>Completes when all writes of the host are on disk; null while nobody waits for that.</summary>
     private TaskCompletionSource? _durable;
 
     public RealArbiter(string directory, TimeProvider time, NodeLog log)
@@ -39,7 +45,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         _host = new ArbiterHost(this, _disk, _disk.Recovered) { OnWrite = record => LogDecision(record, log) };
     }
 
-    /// <summary>Faults with the disk failure or the bug after which the arbiter answers nothing more.</summary>
+    /// <summary>A task that faults when a disk failure or a bug has stopped the arbiter from answering.</summary>
     public Task Failed => _failed.Task;
 
     Instant IArbiterPorts.Now => _clock.Now;
@@ -49,6 +55,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     void IArbiterPorts.Answer(object call, Message? answer, string fault) =>
         ((TaskCompletionSource<byte[]>)call).SetResult(ArbiterFrames.Encode(answer, fault));
 
+    /// <summary>Registers an authenticated connection, and closes an older one if the node has too many.</summary>
     /// <param name="proved">The fingerprint of the key with which the node has authenticated.</param>
     /// <returns>Null if that key is not admitted for the cluster that the node names.</returns>
     public Peer? Attach(ArbiterConnection connection, ArbiterHello hello, string proved, string address)
@@ -59,10 +66,11 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             if (!_admissions.Authorise(hello, proved)) return;
             CloseUnadmitted(hello.Cluster);
             var caller = new ArbiterCaller(hello.Cluster, hello.Node);
-            _peers.Add(peer = new Peer(connection, caller, proved, address));
+            peer = new Peer(connection, caller, proved, address);
+            _peers.Add(peer);
             var own = _peers.FindAll(each => each.Caller == caller);
-            if (own.FindAll(each => each.Address == address) is { Count: > MaxConnectionsPerAddress } same)
-                Close(same[0], "the node has connected again");
+            var same = own.FindAll(each => each.Address == address);
+            if (same.Count > MaxConnectionsPerAddress) Close(same[0], "the node has connected again");
             else if (own.Count > MaxConnectionsPerNode) Close(own[0], "too many machines connect as this node");
         });
         return peer;
@@ -88,6 +96,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         peer.Connection.Send(await answer.Task.WaitAsync(peer.Connection.Closed).ConfigureAwait(false));
     }
 
+    /// <summary>Admits a cluster with the key of that fingerprint.</summary>
+    /// <param name="replaces">Whether to replace the keys with which the cluster is already admitted.</param>
     /// <returns>The reason for a refusal; null on success.</returns>
     public string? Admit(string cluster, string fingerprint, bool replaces)
     {
@@ -106,7 +116,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         return refusal;
     }
 
-    /// <inheritdoc cref="Admit"/>
+    /// <summary>Removes a cluster's admission and stored state, and waits until that is on disk.</summary>
+    /// <returns>The reason for a refusal; null on success.</returns>
     public async Task<string?> RemoveAsync(string cluster, bool isForced)
     {
         string? refusal = null;
@@ -122,7 +133,9 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             _admissions.Set(cluster);
             CloseUnadmitted(cluster);
             _host.Forget(cluster);
-            if (!_host.IsDurable) durable = (_durable ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+            if (_host.IsDurable) return;
+            _durable ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            durable = _durable.Task;
         });
         await Task.WhenAny(durable, Failed).ConfigureAwait(false);
         return refusal;
@@ -184,6 +197,9 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         _durable = null;
     });
 
+    /// <summary>
+    /// Runs an action on the host under the lock, and then submits its disk writes. Any exception fails the arbiter.
+    /// </summary>
     private void Step(Action step)
     {
         lock (_lock)

@@ -16,12 +16,15 @@ internal static unsafe partial class Accounts
     private const int NumberAt = 16;
 
     private const int MaxEntry = 16 << 20;
+
+    /// <summary>The error <c>ERANGE</c>: the buffer is too small for the entry.</summary>
     private const int TooSmall = 34;
 
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LaterTimeout = TimeSpan.FromMilliseconds(200);
     private static readonly Dictionary<string, Question> Questions = [];
 
+    /// <summary>One of the C library's reentrant lookups, such as <c>getpwnam_r</c>, with its key bound.</summary>
     private delegate int Query(byte* entry, byte* buffer, nuint length, out byte* found);
 
     /// <summary>The name of this process's user, or else its number.</summary>
@@ -39,7 +42,7 @@ internal static unsafe partial class Accounts
             Environment.SetEnvironmentVariable("HOME", "/nonexistent");
     }
 
-    /// <summary>Null if the directory service has never answered.</summary>
+    /// <summary>Looks up an account by name. Returns null if the directory service has never answered.</summary>
     public static Account? FindGroup(string name) => Ask($"group {name}", () => Read(
         (byte* entry, byte* buffer, nuint length, out byte* found) =>
             GetGroup(name, entry, buffer, length, out found)));
@@ -49,9 +52,13 @@ internal static unsafe partial class Accounts
         (byte* entry, byte* buffer, nuint length, out byte* found) => GetUser(name, entry, buffer, length, out found)));
 
     /// <summary>The name of a user, or else its number.</summary>
-    public static string NameOf(uint user) => Ask($"uid {user}", () => Read(
-        (byte* entry, byte* buffer, nuint length, out byte* found) => GetUser(user, entry, buffer, length, out found)))
-        is { Name: not "" and var name } ? name : $"{user}";
+    public static string NameOf(uint user)
+    {
+        Query query = (byte* entry, byte* buffer, nuint length, out byte* found) =>
+            GetUser(user, entry, buffer, length, out found);
+        var account = Ask($"uid {user}", () => Read(query));
+        return account is { Name: not "" and var name } ? name : $"{user}";
+    }
 
     /// <summary>
     /// Runs a lookup and returns the latest known result. Each key has at most one lookup running, and callers wait for
@@ -63,17 +70,25 @@ internal static unsafe partial class Accounts
         Question? question;
         lock (Questions)
         {
-            if (!Questions.TryGetValue(key, out question)) question = Questions[key] = new Question();
+            if (!Questions.TryGetValue(key, out question))
+            {
+                question = new Question();
+                Questions[key] = question;
+            }
+
             if (question.Lookup.IsCompleted) question.Begin(lookUp);
         }
 
-        var left = (question.Last is null ? FirstTimeout : LaterTimeout) - Stopwatch.GetElapsedTime(question.Began);
+        var timeout = question.Last is null ? FirstTimeout : LaterTimeout;
+        var left = timeout - Stopwatch.GetElapsedTime(question.Began);
         if (left > TimeSpan.Zero) Task.WaitAny([question.Lookup], left);
         return question.Last;
     }
 
+    /// <summary>Runs a query with ever larger buffers until the entry fits. Returns null if the lookup fails.</summary>
     private static Account? Read(Query query)
     {
+        // Large enough for a struct passwd or a struct group. Both start with a pointer to the name.
         var entry = stackalloc byte[64];
         for (var length = 4096; length <= MaxEntry; length *= 4)
         {
@@ -98,6 +113,7 @@ internal static unsafe partial class Accounts
     [LibraryImport("libc", EntryPoint = "getpwuid_r")]
     private static partial int GetUser(uint user, byte* entry, byte* buffer, nuint length, out byte* found);
 
+    /// <summary>The running or last lookup of one key, and the last successful result.</summary>
     private sealed class Question
     {
         public Task Lookup { get; private set; } = Task.CompletedTask;
@@ -116,6 +132,6 @@ internal static unsafe partial class Accounts
     }
 }
 
-/// <summary>What a directory service has answered.</summary>
+/// <summary>The result of looking up a user or group.</summary>
 /// <param name="Number">Null if there is no such user or group.</param>
 internal sealed record Account(uint? Number = null, string Name = "");

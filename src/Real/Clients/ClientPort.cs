@@ -21,6 +21,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly ConcurrentDictionary<ulong, IClientSession> _sessions = new();
+
+    /// <summary>Whether any component subscribes to <see cref="CallEnded"/>.</summary>
     private readonly bool _isEndHeard = stack.Routes.HearersOf(typeof(CallEnded)).Length > 0;
     private readonly List<ClientSession> _unflushed = [];
     private long _lastSession;
@@ -29,13 +31,13 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     public IMessageReader Codec => codec;
 
-    /// <summary>Whether so many requests wait for the node that the next one must wait in its socket.</summary>
+    /// <summary>Whether the node's queue is so full that the next request must wait in its socket.</summary>
     public Func<bool> IsCrowded { get; init; } = () => false;
 
-    /// <summary>Makes the text for <see cref="GetCib"/>; without it that text is empty.</summary>
+    /// <summary>Generates the XML for <see cref="GetCib"/>. If null, the answer is empty.</summary>
     public Func<SchedulerInput, string>? WriteCib { get; set; }
 
-    /// <summary>Makes the text for <see cref="GetConfiguredCib"/>; without it that text is empty.</summary>
+    /// <summary>Generates the XML for <see cref="GetConfiguredCib"/>. If null, the answer is empty.</summary>
     public Func<ClusterConfiguration, string>? WriteConfiguredCib { get; set; }
 
     /// <summary>Makes one call as an administrator, and returns all its answers.</summary>
@@ -48,7 +50,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         post(request with { Call = new ClientCall(id, Number: 1) });
         var answers = await session.Ended.Task.ConfigureAwait(false);
         _sessions.TryRemove(id, out _);
-        return [.. answers?.Cast<T>() ?? throw new IOException("the node has lost the answer")];
+        if (answers is null) throw new IOException("the node has lost the answer");
+        return [.. answers.Cast<T>()];
     }
 
     /// <summary>Begins a session without a socket.</summary>
@@ -61,6 +64,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     }
 
     /// <summary>Serves one client until it disconnects, stops reading for too long, or the node stops.</summary>
+    /// <param name="onAsked">Called for each request of the client, before it is handled.</param>
     public async Task ServeAsync(
         Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
@@ -87,7 +91,10 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         }
     }
 
-    /// <summary>Has the session write its answers at the end of the turn. Called on the node's thread.</summary>
+    /// <summary>
+    /// Schedules the session's answers to be written at the end of this turn of the node's event loop. Called on the
+    /// node's thread.
+    /// </summary>
     public void FlushSoon(ClientSession session) => _unflushed.Add(session);
 
     public void Flush()
@@ -120,7 +127,9 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// </summary>
     public async ValueTask AdmitAsync(CancellationToken stopping)
     {
-        if (Interlocked.Increment(ref _admitted) % ProgramCalls.MaxOpen == 0) call(CheckBacklogs);
+        // Check the components only once per batch of requests, because that needs the node's thread.
+        var requestCount = Interlocked.Increment(ref _admitted);
+        if (requestCount % ProgramCalls.MaxOpen == 0) call(CheckBacklogs);
         while (_isCongested)
         {
             await Task.Delay(Pause, stopping).ConfigureAwait(false);
@@ -151,9 +160,14 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         _ = Task.Run(() =>
         {
             var parts = Encoding.UTF8.GetBytes(write()).Chunk(CibPart.MaxBytes).ToList();
-            call(() => parts.ForEach(part =>
-                session.Notify(
-                    new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
+            call(() =>
+            {
+                foreach (var part in parts)
+                {
+                    var isLast = part == parts[^1];
+                    session.Notify(new Answered(asked, new CibPart(new Payload(part)), isLast), stack.Standing);
+                }
+            });
         });
 
     void IClients.Lose(ClientCall call)
@@ -161,10 +175,12 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         if (_sessions.TryGetValue(call.Session, out var session)) session.Lose(call.Number);
     }
 
+    /// <summary>The session of <see cref="CallAsync"/>. It collects the answers to one call.</summary>
     private sealed class SingleCall : IClientSession
     {
         private readonly List<ClientAnswer> _answers = [];
 
+        /// <summary>Completes with all answers, or with null if the call is lost.</summary>
         public TaskCompletionSource<List<ClientAnswer>?> Ended { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -183,6 +199,6 @@ internal interface IClientSession
 {
     void Notify(Answered answered, Standing standing);
 
-    /// <summary>No answer will come to that call.</summary>
+    /// <summary>Reports that no answer will come to that call.</summary>
     void Lose(ulong call);
 }

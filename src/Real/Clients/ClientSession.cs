@@ -25,6 +25,7 @@ internal sealed class ClientSession(
     /// </summary>
     private const int MaxTogether = 3;
 
+    /// <summary>An answer of at least this many bytes causes the socket's buffer to be enlarged.</summary>
     private const int LongAnswer = 8 << 10;
 
     /// <summary>
@@ -67,36 +68,26 @@ internal sealed class ClientSession(
             for (var taken = 1; await frames.ReadAsync().ConfigureAwait(false) is { } frame; taken++)
             {
                 onAsked(calls);
+                // Move to the thread pool, so that a read-only client uses little of the node's thread.
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
-                isOverrun = frame.Length > ClientFrames.MaxAsk
-                    && ask?.Request is not (ChangeConfiguration or PreviewChange or RecoverCluster);
+                var mayCarryClusterFile = ask?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
+                isOverrun = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
                 if (isOverrun) break;
                 if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
-                    // To read /proc takes locks that the node's thread must not wait for.
+                    // Reading /proc needs locks that the node's thread must not wait for.
                     _process ??= await Task.Run(() => PeerAccess.ProcessOf(socket), stopping).ConfigureAwait(false);
                     if (ask.Request is JoinGroup join) ask = ask with { Request = join with { Process = _process } };
                     if (ask.Request is SayInGroup say) ask = ask with { Request = say with { Process = _process } };
                 }
 
-                if (!MayAdminister && ask?.Request is ClientRequest { TrustsMonitor: true }
-                    && Delegation.Of(socket) is null)
-                    calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeerOf(socket), stopping)
-                        .ConfigureAwait(false);
-                if (_user is null && MayUse && ask?.Request
-                    is ClientRequest { Audited: not null } or ChangeState { Needs: ClientAccess.Administer })
-                    calls.Login = (_user = await LoginUser.OfAsync(socket, MayAdminister).ConfigureAwait(false)).Suffix;
+                await IdentifyUserAsync(ask, stopping).ConfigureAwait(false);
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
                 // Otherwise a client could fill the queue by sending a few requests on each of many new connections.
                 if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
-                if (ask?.Request is IAuthored change) ask = ask with { Request = change.SignedBy(Sign()) };
-                if (ask?.Request is ChangeConfiguration file)
-                    ask = ask with { Request = file with { By = _user?.AddTo(file.By) ?? file.By } };
-                if (ask?.Request is RunProcedure run)
-                    ask = ask with { Request = run with { By = _user?.AddTo(run.By) ?? run.By } };
-                if (!TryHandle(ask)) break;
+                if (!TryHandle(AddAuthor(ask))) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
             }
@@ -105,7 +96,7 @@ internal sealed class ClientSession(
         }
         finally
         {
-            // To close the socket takes locks that the node's thread must not wait for.
+            // Move to the thread pool: closing the socket needs locks that the node's thread must not wait for.
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             // Send the last answers, such as the reason for the disconnection.
             Flush();
@@ -113,7 +104,7 @@ internal sealed class ClientSession(
         }
     }
 
-    /// <summary>Called on the node's thread.</summary>
+    /// <summary>Queues an answer for the client. Called on the node's thread.</summary>
     public void Notify(Answered answered, Standing standing)
     {
         lock (calls)
@@ -124,7 +115,7 @@ internal sealed class ClientSession(
         }
     }
 
-    /// <summary>Writes the pending answers, immediately as far as the kernel accepts them.</summary>
+    /// <summary>Writes the pending answers: at once as far as the kernel accepts them, and the rest later.</summary>
     public void Flush()
     {
         lock (calls)
@@ -151,9 +142,36 @@ internal sealed class ClientSession(
         }
     }
 
+    /// <summary>Looks up who the client is, if this request depends on it.</summary>
+    private async ValueTask IdentifyUserAsync(ClientAsk? ask, CancellationToken stopping)
+    {
+        var trustsMonitor = ask?.Request is ClientRequest { TrustsMonitor: true };
+        if (!MayAdminister && trustsMonitor && Delegation.Of(socket) is null)
+            calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeerOf(socket), stopping).ConfigureAwait(false);
+
+        if (_user is not null || !MayUse) return;
+        var needsLogin =
+            ask?.Request is ClientRequest { Audited: not null } or ChangeState { Needs: ClientAccess.Administer };
+        if (!needsLogin) return;
+        _user = await LoginUser.OfAsync(socket, MayAdminister).ConfigureAwait(false);
+        calls.Login = _user.Suffix;
+    }
+
+    /// <summary>Adds the client's identity to a request that records its author.</summary>
+    private ClientAsk? AddAuthor(ClientAsk? ask)
+    {
+        if (ask?.Request is IAuthored change) ask = ask with { Request = change.SignedBy(Sign()) };
+        if (ask?.Request is ChangeConfiguration file)
+            ask = ask with { Request = file with { By = _user?.AddTo(file.By) ?? file.By } };
+        if (ask?.Request is RunProcedure run)
+            ask = ask with { Request = run with { By = _user?.AddTo(run.By) ?? run.By } };
+        return ask;
+    }
+
     private StateAuthor Sign() =>
         new(_user?.Abridge(calls.Caller) ?? calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 
+    /// <summary>Adds an answer to the batch, which is written when it is full or the node's turn ends.</summary>
     private void Gather(ClientTold response)
     {
         if (_gathered.Count == 0)
@@ -163,7 +181,8 @@ internal sealed class ClientSession(
         }
 
         Add(response);
-        if (++_together == MaxTogether || _gathered.Count >= MaxGathered) Flush();
+        _together++;
+        if (_together == MaxTogether || _gathered.Count >= MaxGathered) Flush();
     }
 
     private void Add(ClientTold response)
@@ -223,17 +242,25 @@ internal sealed class ClientSession(
             while (true)
             {
                 while (_gathered.Count < MaxGathered && calls.Next() is { } response) Add(response);
-                if (_gathered.Count == 0) return _isIdle = true;
-                // One turn of a busy node brings more than the usual buffer holds, so the client could never catch up.
+                if (_gathered.Count == 0)
+                {
+                    _isIdle = true;
+                    return true;
+                }
+
+                // One turn of a busy node can produce more than the default socket buffer holds, so without a larger
+                // one the client could never catch up.
                 if (_hasLongAnswers && !_isEnlarged) SocketBuffers.Enlarge(socket);
                 _isEnlarged = _hasLongAnswers;
-                _gathered.RemoveRange(0, Send(CollectionsMarshal.AsSpan(_gathered)));
+                var sentBytes = Send(CollectionsMarshal.AsSpan(_gathered));
+                _gathered.RemoveRange(0, sentBytes);
                 if (_gathered.Count > 0) return false;
                 if (_gathered.Capacity > MaxKeptRoom) _gathered.TrimExcess();
             }
         }
     }
 
+    /// <summary>Writes to the socket without blocking.</summary>
     /// <returns>
     /// The number of bytes that the kernel has accepted; all of them if the client has closed its end.
     /// </returns>

@@ -4,8 +4,8 @@ using Ocf.Hosting;
 namespace Ocf.Real;
 
 /// <summary>
-/// Reads the length-prefixed frames that a client sends. Each read takes all available bytes from the socket that fit
-/// the buffer.
+/// Reads the length-prefixed frames that a client sends. Each read from the socket gets as many of the available bytes
+/// as fit into the buffer.
 /// </summary>
 internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxLength)
 {
@@ -15,7 +15,7 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
     private int _begin;
     private int _end;
 
-    /// <summary>The client has begun a longer frame than a request can have.</summary>
+    /// <summary>Whether the client has announced a frame that is longer than the limit.</summary>
     public bool IsOverrun { get; private set; }
 
     /// <summary>
@@ -51,10 +51,13 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
         return true;
     }
 
+    /// <summary>Moves the unread bytes to the start of the buffer, and grows the buffer if it is too small.</summary>
     private void MakeRoom(int needed)
     {
         var target = needed <= _bytes.Length ? _bytes : new byte[needed + Math.Min(needed, ClientFrames.MaxAsk)];
         _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
-        (_bytes, _begin, _end) = (target, 0, _end - _begin);
+        _bytes = target;
+        _end -= _begin;
+        _begin = 0;
     }
 }

@@ -3,9 +3,12 @@ using System.Net.Sockets;
 
 namespace Ocf.Real;
 
-/// <summary>The person behind a client, who has usually become root by <c>sudo</c> or <c>su</c>.</summary>
-/// <param name="Login">The kernel's login user, which those commands leave alone; empty for a service.</param>
-/// <param name="Sudo">The client's <c>SUDO_USER</c>, which it can choose; empty if it has none.</param>
+/// <summary>
+/// Identifies the person behind a client for the audit trail. The client's user id is not enough, because that person
+/// has usually become root by <c>sudo</c> or <c>su</c>.
+/// </summary>
+/// <param name="Login">The kernel's login user, which those commands do not change; empty for a service.</param>
+/// <param name="Sudo">The client's <c>SUDO_USER</c>, which the client can forge; empty if it has none.</param>
 internal sealed record LoginUser(string Login = "", string Sudo = "")
 {
     private const string SudoVariable = "SUDO_USER=";
@@ -13,10 +16,11 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>What follows the user and the process in the audit trail.</summary>
+    /// <summary>The text that follows the user and process in the audit trail, such as <c>login=carol</c>.</summary>
     public string Suffix =>
         (Login == "" ? "" : $" login={Login}") + (Sudo == "" || Sudo == Login ? "" : $" sudo={Sudo}");
 
+    /// <summary>Identifies the person at the other end. Both names are empty if the lookup fails or is late.</summary>
     /// <param name="isTrusted">
     /// Only an administrator's environment is read: another user could blame someone else, or make the read hang.
     /// </param>
@@ -27,11 +31,16 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
         return lookup.IsCompletedSuccessfully ? await lookup.ConfigureAwait(false) : new();
     }
 
-    /// <summary>The author of a revision, such as <c>root@alice(carol)</c>.</summary>
-    public string AddTo(string author) =>
-        new[] { Login, Sudo }.Except(["", author.Split('@')[0]]).FirstOrDefault() is { } person
-            ? $"{author}({person})"
-            : author;
+    /// <summary>
+    /// Appends the person to the author of a revision, as in <c>root@alice(carol)</c>, unless that person is the
+    /// author's own user.
+    /// </summary>
+    public string AddTo(string author)
+    {
+        var authorUser = author.Split('@')[0];
+        var person = new[] { Login, Sudo }.FirstOrDefault(each => each != "" && each != authorUser);
+        return person is null ? author : $"{author}({person})";
+    }
 
     /// <summary>
     /// Shortens the caller and login to fit the author field of an entry. The process id is dropped first, because the
@@ -39,21 +48,28 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
     /// </summary>
     public string Abridge(string caller)
     {
-        var text = (caller.Length + Suffix.Length <= PeerAccess.MaxCaller ? caller : caller.Split(' ')[0]) + Suffix;
+        var fits = caller.Length + Suffix.Length <= PeerAccess.MaxCaller;
+        var text = (fits ? caller : caller.Split(' ')[0]) + Suffix;
         return text.Length <= PeerAccess.MaxCaller ? text : $"{text[..(PeerAccess.MaxCaller - 3)]}...";
     }
 
     private static LoginUser Of(int process, bool isTrusted)
     {
-        // In the /proc of another PID namespace that id is another process.
+        // If /proc belongs to another PID namespace, the id names a different process there.
         if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return new();
-        var login = uint.TryParse(Read(process, "loginuid"), CultureInfo.InvariantCulture, out var user)
-            && user != uint.MaxValue ? Accounts.NameOf(user) : "";
-        var sudo = (isTrusted ? Read(process, "environ") : "").Split('\0')
+        // The login id of a process that belongs to no login session is uint.MaxValue.
+        var hasLogin = uint.TryParse(Read(process, "loginuid"), CultureInfo.InvariantCulture, out var user)
+            && user != uint.MaxValue;
+        var login = hasLogin ? Accounts.NameOf(user) : "";
+        var environment = isTrusted ? Read(process, "environ") : "";
+        var sudo = environment.Split('\0')
             .FirstOrDefault(each => each.StartsWith(SudoVariable, StringComparison.Ordinal), SudoVariable);
         return new(AsWord(login), AsWord(sudo[SudoVariable.Length..]));
     }
 
+    /// <summary>
+    /// Shortens a name, and replaces each character that could break a <c>key=value</c> field of the audit trail.
+    /// </summary>
     private static string AsWord(string name) =>
         string.Concat(name.Take(MaxName).Select(each => each is > '"' and <= '~' and not '=' ? each : '_'));
 

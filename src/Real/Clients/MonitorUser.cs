@@ -3,7 +3,10 @@ using Ocf.Alerts;
 
 namespace Ocf.Real;
 
-/// <summary>The user of the monitor's service. It is looked up each time, because a package may add it later.</summary>
+/// <summary>
+/// Recognizes clients that run as the system user of the monitor service. The user is looked up each time, because a
+/// package may add it later.
+/// </summary>
 internal static class MonitorUser
 {
     /// <summary>

@@ -12,12 +12,17 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class PeerAccess
 {
+    // The socket options SOL_SOCKET, SO_PEERCRED and SO_PEERGROUPS.
     private const int SocketLevel = 1;
     private const int Credentials = 17;
     private const int Groups = 59;
+
+    // The size of struct ucred, and the offsets of the user id and the group id. The process id comes first.
+    private const int CredentialsSize = 12, UserIdOffset = 4, GroupIdOffset = 8;
+
     private const int MostGroups = 1024;
 
-    /// <summary>The limit of <see cref="StateAuthor.User"/>.</summary>
+    /// <summary>The maximum length of a caller's description, which must fit <see cref="StateAuthor.User"/>.</summary>
     public const int MaxCaller = 32;
 
     private readonly uint _self = Libc.EffectiveUser();
@@ -52,44 +57,47 @@ internal sealed class PeerAccess
 
     public AccessOptions Options { get; }
 
-    /// <summary>Some group is unknown, and may be known later.</summary>
+    /// <summary>Whether a configured group could not be found. A later lookup may find it.</summary>
     public bool LacksGroup { get; }
 
     /// <summary>Whether any user besides the node's own may connect.</summary>
     public bool IsForOthers => _allowed.Count > 0;
 
-    /// <summary>Null if the user may do nothing.</summary>
-    public ClientAccess? Of(PeerUser user) =>
-        user.Delegation is { } delegation ? delegation.Restrict(Of(user.Id, user.Groups)) : Of(user.Id, user.Groups);
+    /// <summary>Returns the access of a user; null if the user may do nothing.</summary>
+    public ClientAccess? Of(PeerUser user)
+    {
+        var access = Of(user.Id, user.Groups);
+        return user.Delegation is { } delegation ? delegation.Restrict(access) : access;
+    }
 
     public static PeerUser UserOf(Socket peer)
     {
-        // struct ucred: process, user, group.
-        Span<byte> credentials = stackalloc byte[12];
+        Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var groups = new byte[sizeof(uint) * MostGroups];
         var length = peer.GetRawSocketOption(SocketLevel, Groups, groups);
+        var userId = BitConverter.ToUInt32(credentials[UserIdOffset..]);
+        var primaryGroup = BitConverter.ToUInt32(credentials[GroupIdOffset..]);
         return new PeerUser(
-            BitConverter.ToUInt32(credentials[4..]),
-            [BitConverter.ToUInt32(credentials[8..]), .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))],
-            Delegation.Of(peer));
+            userId, [primaryGroup, .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))], Delegation.Of(peer));
     }
 
-    /// <summary>The user and process at the other end, in the words of the kernel's audit log.</summary>
+    /// <summary>Describes the user and process at the other end, in the format of the kernel's audit log.</summary>
     public static string Describe(Socket peer)
     {
-        Span<byte> credentials = stackalloc byte[12];
+        Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var actor = Delegation.Of(peer) is { } other ? $"for={other.Name}" : $"pid={BitConverter.ToInt32(credentials)}";
-        var caller = $"uid={BitConverter.ToUInt32(credentials[4..])} {actor}";
+        var caller = $"uid={BitConverter.ToUInt32(credentials[UserIdOffset..])} {actor}";
         return caller[..Math.Min(caller.Length, MaxCaller)];
     }
 
+    /// <summary>Returns the process at the other end; its id is zero for a connection through a gateway.</summary>
     public static ProgramProcess ProcessOf(Socket peer)
     {
         // The process of a gateway is not that of its client.
         if (Delegation.Of(peer) is not null) return new ProgramProcess(Id: 0, Start: 0);
-        Span<byte> credentials = stackalloc byte[12];
+        Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var process = BitConverter.ToInt32(credentials);
         return new ProgramProcess(process, ProcessEntry.Find(process)?.Start ?? 0);

@@ -12,7 +12,8 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed class WatchedSocket : IDisposable
 {
-    // To arm the socket wakes the node's thread, which then needs the gate that the waking thread holds.
+    // A gate instead of a lock, to avoid priority inversion: arming the socket wakes the node's realtime thread, which
+    // then needs the gate while the arming thread still holds it.
     private readonly SystemGate _gate = new();
     private readonly Poller _poller;
     private readonly Socket _socket;
@@ -20,9 +21,12 @@ internal sealed class WatchedSocket : IDisposable
     private readonly CancellationTokenRegistration _ending;
     private TaskCompletionSource? _reader;
     private TaskCompletionSource? _writer;
+
+    /// <summary>The events for which the poller currently watches the socket.</summary>
     private int _armed;
     private bool _isOver;
 
+    /// <summary>Registers the socket with the poller.</summary>
     /// <param name="ending">Cancels all waits. Closing the socket does not.</param>
     public WatchedSocket(Poller poller, Socket socket, CancellationToken ending)
     {
@@ -66,6 +70,7 @@ internal sealed class WatchedSocket : IDisposable
         return waiter.Task;
     }
 
+    /// <summary>Makes the poller watch for exactly the events that have a waiter.</summary>
     private void Arm()
     {
         var awaited = (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable);

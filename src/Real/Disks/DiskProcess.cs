@@ -14,8 +14,10 @@ namespace Ocf.Real;
 /// <param name="lockFile">See <see cref="DiskServer.Run"/>.</param>
 internal sealed class DiskProcess(string program, string path, string lockFile) : ISharedDisk
 {
+    // AF_UNIX and SOCK_STREAM.
     private const int Unix = 1;
     private const int Stream = 1;
+
     private const string Here = "/proc/self/cwd/";
 
     private readonly Lock _lock = new();
@@ -23,13 +25,19 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     private bool _isDisposed;
 
     /// <summary>
-    /// The path of the <c>ocf</c> executable, which for the native program works even after a package has replaced its
-    /// file; null if there is none.
+    /// The path of the <c>ocf</c> executable; null if there is none. The native program uses <c>/proc/self/exe</c>,
+    /// which works even after a package upgrade has replaced its file.
     /// </summary>
-    public static string? Program => AgentCommands.Program is var ocf && ocf == Environment.ProcessPath
-        && !RuntimeFeature.IsDynamicCodeSupported
-            ? "/proc/self/exe"
-            : File.Exists(ocf) ? ocf : null;
+    public static string? Program
+    {
+        get
+        {
+            var ocf = AgentCommands.Program;
+            var isRunningNatively = ocf == Environment.ProcessPath && !RuntimeFeature.IsDynamicCodeSupported;
+            if (isRunningNatively) return "/proc/self/exe";
+            return File.Exists(ocf) ? ocf : null;
+        }
+    }
 
     public long Open() => Ask(DiskRequest.Open, at: 0, written: [], read: []);
 
@@ -44,6 +52,9 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         Disconnect();
     }
 
+    /// <summary>
+    /// Sends a request to the child, and returns the number in its answer. <see cref="DiskServer"/> has the format.
+    /// </summary>
     private long Ask(DiskRequest request, long at, ReadOnlySpan<byte> written, Span<byte> read)
     {
         // Only Open may start a child: a new child in the middle of an exchange might find another device.
@@ -59,7 +70,8 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
             BitConverter.TryWriteBytes(head[^sizeof(int)..], written.Length + read.Length);
             stream.Write(head);
             if (!written.IsEmpty) stream.Write(written);
-            if ((fault = reader.ReadString()) == "")
+            fault = reader.ReadString();
+            if (fault == "")
             {
                 var number = reader.ReadInt64();
                 if (request == DiskRequest.Read) stream.ReadExactly(read[..(int)number]);
@@ -75,6 +87,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         throw new IOException(fault);
     }
 
+    /// <summary>Returns the socket to the child. If there is no child and that is allowed, starts one.</summary>
     private Socket Connect(bool mayStart)
     {
         lock (_lock)
@@ -82,8 +95,14 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
                 return _child ?? throw new IOException($"{path} is closed");
         var started = Start();
         lock (_lock)
+        {
             if (!_isDisposed)
-                return _child = started;
+            {
+                _child = started;
+                return started;
+            }
+        }
+
         started.Dispose();
         throw new IOException($"{path} is closed");
     }
@@ -111,12 +130,13 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
                where $"{each.Key}".StartsWith("DOTNET_", StringComparison.Ordinal)
                select $"{each.Key}={each.Value}",
         ];
-        // The child has another working directory.
+        // The child has another working directory, so resolve a path under /proc/self/cwd here.
         var full = Path.GetFullPath(path.StartsWith(Here, StringComparison.Ordinal) ? path[Here.Length..] : path);
         string[] arguments = [DiskServer.Argument, full, lockFile, Scheduling.Disabled ? "" : "lock-memory"];
         var launch = new Launch(program, arguments, runtime) { Name = "ocf-disk" };
         var discarded = (int)nothing.DangerousGetHandle();
         Scheduling.Reset();
+        // The result is the process id, or else a negated error number.
         var process = Spawn.Detached(launch, ends[1], discarded, discarded);
         _ = Libc.Close(ends[1]);
         if (process > 0)
@@ -129,6 +149,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         throw new IOException($"cannot start the process for {path}: {Marshal.GetPInvokeErrorMessage(-process)}");
     }
 
+    /// <summary>Waits for the child to exit, so that it does not remain as a zombie.</summary>
     private static void Collect(int process)
     {
         int result;

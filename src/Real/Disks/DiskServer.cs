@@ -25,7 +25,7 @@ internal static class DiskServer
     /// </summary>
     private const int IdleMilliseconds = 120_000;
 
-    /// <summary>Serves descriptor 0 until the node closes it.</summary>
+    /// <summary>Serves the node's requests, which arrive on descriptor 0, until the node closes it.</summary>
     /// <param name="lockFile">Empty if other processes of the node may write to the disk too.</param>
     public static int Run(string path, string lockFile, bool locksMemory)
     {
@@ -43,6 +43,7 @@ internal static class DiskServer
         {
             while (true)
             {
+                // Disposing only closes the disk. The next Open request opens it again.
                 if (Libc.Poll([idle], count: 1, IdleMilliseconds) == 0) disk.Dispose();
                 var request = (DiskRequest)reader.ReadByte();
                 var at = reader.ReadInt64();
@@ -66,10 +67,11 @@ internal static class DiskServer
         }
         catch (IOException)
         {
-            return 0; // The incarnation has ended.
+            return 0; // The node's process has closed the socket.
         }
     }
 
+    /// <summary>Executes a request, and writes the answer for its success.</summary>
     private static void Do(DirectFile disk, DiskRequest request, long at, Span<byte> blocks, BinaryWriter answer)
     {
         var number = 0L;
@@ -91,9 +93,14 @@ internal static class DiskServer
         var descriptor = Libc.Open(lockFile, Libc.ReadAndWrite);
         if (descriptor < 0) throw new IOException($"{lockFile} cannot be opened; remove it");
         // Retry briefly, because the previous process needs a moment to see that its node has ended.
-        for (var tries = 0; tries < 20; tries++, Thread.Sleep(25))
-            if (Libc.TryLockByte(descriptor, Crc32.HashToUInt32(Encoding.UTF8.GetBytes(path))))
-                return;
+        const int maxAttempts = 20, retryDelayMilliseconds = 25;
+        var diskByte = Crc32.HashToUInt32(Encoding.UTF8.GetBytes(path));
+        for (var tries = 0; tries < maxAttempts; tries++)
+        {
+            if (Libc.TryLockByte(descriptor, diskByte)) return;
+            Thread.Sleep(retryDelayMilliseconds);
+        }
+
         _ = Libc.Close(descriptor);
         throw new IOException($"{path} has yet to end a request of this node's last incarnation");
     }

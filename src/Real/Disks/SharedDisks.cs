@@ -11,12 +11,13 @@ internal sealed class SharedDisks(string program, string dataDirectory) : IDispo
 
     /// <summary>Adds a disk without blocking: its process starts with the first request.</summary>
     /// <param name="isExclusive">
-    /// If true, no request is made while one of an earlier incarnation may still complete.
+    /// If true, the disk gets no request while a request of an earlier incarnation may still complete.
     /// </param>
     public ISharedDisk Add(string path, bool isExclusive)
     {
         var disk = new DiskProcess(program, path, isExclusive ? Path.Combine(dataDirectory, "disk-lock") : "");
         _all.Enqueue(disk);
+        // Dispose may already have run on another thread, and would then have missed this disk.
         if (_isDisposed) Dispose();
         return disk;
     }

@@ -6,7 +6,7 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>What a fence device answered, and how long that took.</summary>
+/// <summary>The result and duration of one call to a fence device.</summary>
 public sealed record FenceRun(PowerOutcome Outcome, string Reason, TimeSpan Took)
 {
     /// <summary>See <see cref="PowerReply.IsStateless"/>.</summary>
@@ -15,21 +15,21 @@ public sealed record FenceRun(PowerOutcome Outcome, string Reason, TimeSpan Took
     /// <summary>See <see cref="PowerReply.ForbidsOn"/>.</summary>
     public bool ForbidsOn { get; init; }
 
-    /// <summary>What the meta-data of the agent declare.</summary>
+    /// <summary>The abilities that the agent's meta-data declares.</summary>
     public FenceAbilities Abilities { get; init; } = FenceAbilities.Unknown;
 }
 
 /// <summary>
 /// Runs fence agents without a running node, using the node's own code, and so with the same input and environment.
 /// </summary>
-/// <param name="folder">Where fence agents are installed; null for the usual place.</param>
+/// <param name="folder">Where fence agents are installed; null for the default folder.</param>
 public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : IDisposable
 {
     private readonly ChildRunner _children = new();
 
     private FenceMetaData MetaData => field ??= new FenceMetaData(_children);
 
-    /// <summary>Ends every agent that still runs.</summary>
+    /// <summary>Kills every agent that is still running.</summary>
     public void Dispose() => _children.Dispose();
 
     /// <summary>
@@ -43,9 +43,15 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     public static string OrderFor(FenceAgent agent, string action, string node) =>
         $"action={action}{string.Concat(agent.TargetOf(node).Select(each => $" {each.Key}={each.Value}"))}";
 
-    /// <summary>Whether the first level of the node with that device has another device that fences.</summary>
-    public bool SharesLevel(FencingDevice device, NodeId target) => cluster.LevelsOf(target)
-        .FirstOrDefault(level => level.Devices.Any(each => each.Id == device.Id))?.IsSharedBy(device) == true;
+    /// <summary>
+    /// Returns whether the device shares its fencing level with another device that fences. The first of the target's
+    /// levels that contains the device counts.
+    /// </summary>
+    public bool SharesLevel(FencingDevice device, NodeId target)
+    {
+        var level = cluster.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(member => member.Id == device.Id));
+        return level?.IsSharedBy(device) == true;
+    }
 
     /// <summary>Why this machine cannot use the device, in a sentence; null if nothing is missing.</summary>
     public string? WhyNotUsable(FencingDevice device)
@@ -54,17 +60,22 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         return runner.WhyNotUsable(device);
     }
 
-    /// <summary>Asks the device whether it is there (<c>monitor</c>), which needs no plug.</summary>
+    /// <summary>Checks that the device is reachable, with the <c>monitor</c> action, which needs no plug.</summary>
     public Task<FenceRun> ReachAsync(FencingDevice device) =>
         RunAsync(device, device.Targets.Lowest, PowerAction.Check, (agent, _) => agent.Monitor);
 
+    /// <summary>Runs a power action for the target on the device.</summary>
     public Task<FenceRun> AskAsync(FencingDevice device, NodeId target, PowerAction action) =>
         RunAsync(device, target, action, (agent, call) => agent.StepFor(call));
 
     /// <summary>Reads the meta-data of the agent. The step is refused, so nothing reaches the device.</summary>
-    internal async Task<FenceAbilities> DescribeAsync(FencingDevice device) => (await RunAsync(
-        device, device.Targets.Lowest, PowerAction.Check, (_, _) => new FenceStep("metadata", Refusal: ""))
-        .ConfigureAwait(false)).Abilities;
+    internal async Task<FenceAbilities> DescribeAsync(FencingDevice device)
+    {
+        var refusedStep = new FenceStep("metadata", Refusal: "");
+        var run = await RunAsync(device, device.Targets.Lowest, PowerAction.Check, (_, _) => refusedStep)
+            .ConfigureAwait(false);
+        return run.Abilities;
+    }
 
     /// <summary>
     /// Returns the configuration as a node on this machine would run it. See <see cref="AgentScopes"/>.

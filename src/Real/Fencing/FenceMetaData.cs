@@ -19,8 +19,10 @@ internal sealed class FenceMetaData(ChildRunner children)
     // answers.
     private static readonly ConcurrentDictionary<string, Entry> Known = new();
 
+    /// <summary>The set of agent paths whose meta-data call has ever failed. The values mean nothing.</summary>
     private static readonly ConcurrentDictionary<string, bool> Failed = new();
 
+    /// <summary>The running or last read of each agent file's modification time.</summary>
     private static readonly ConcurrentDictionary<string, Task<DateTime>> Versions = new();
 
     /// <summary>Gets the abilities of an agent, from the cache if possible.</summary>
@@ -54,14 +56,15 @@ internal sealed class FenceMetaData(ChildRunner children)
     private async Task GetCurrentAsync(ChildSpec agent, Action<FenceAbilities> done)
     {
         var written = await VersionOfAsync(agent.Path).ConfigureAwait(false);
+        // If the modification time could not be read, assume that the file is unchanged.
         if (Known.TryGetValue(agent.Path, out var known) && known.HasAnswered
-            && (written ?? known.Written) == known.Written)
+            && (written is null || written == known.Written))
         {
             done(known.Abilities);
             return;
         }
 
-        // Without an address or a plug, so that an agent that ignores the action can switch nothing.
+        // Pass no address or plug, so that an agent that ignores the action cannot switch anything.
         var timeout = agent.Timeout < MaxTime ? agent.Timeout : MaxTime;
         children.Run(agent with { Input = "action=metadata\n", Timeout = timeout, MaxOutput = MaxBytes }, result =>
         {
@@ -99,6 +102,7 @@ internal sealed class FenceMetaData(ChildRunner children)
                 && UnfencingFlags.Any(flag => Text(each, flag) is "1" or "true")),
             Cycles = parameters.Exists(
                 each => Name(each) == "method" && Text(each.Element("content"), "default") == "cycle"),
+            // The parameters that are aliases for the command-line option --action.
             ActionParameters =
             [
                 .. from each in parameters

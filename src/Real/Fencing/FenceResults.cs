@@ -4,9 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>Interprets how a fence agent has ended (FenceAgentAPI).</summary>
+/// <summary>Translates the exit code and output of a fence agent into a reply, following the FenceAgentAPI.</summary>
 internal static partial class FenceResults
 {
+    /// <summary>The exit code of a status action for a plug that is off.</summary>
     private const int StatusOff = 2;
 
     /// <param name="variables">The environment of the agent, whose values its message must not show.</param>
@@ -25,8 +26,10 @@ internal static partial class FenceResults
 
         if (result.Code == 0)
             return new(call.Id, call.Action == PowerAction.Off ? PowerOutcome.Off : PowerOutcome.On, Reason: "");
-        if (result.Code == StatusOff && call.Action is PowerAction.Status or PowerAction.Check && !step.IsStateless)
+        var isStatusQuery = call.Action is PowerAction.Status or PowerAction.Check && !step.IsStateless;
+        if (result.Code == StatusOff && isStatusQuery)
         {
+            // Agents also use this exit code for errors, so it means "off" only if the output agrees or shows no error.
             if (StatusLine().IsMatch(result.Output)) return new(call.Id, PowerOutcome.Off, Reason: "");
             if (!HasComplained(call, result))
                 return new(call.Id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };

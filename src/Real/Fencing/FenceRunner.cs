@@ -12,8 +12,8 @@ namespace Ocf.Real;
 /// the answer.
 /// </summary>
 /// <remarks>
-/// A request that times out has an unknown outcome, never "off". Whether a successful request is verified by another
-/// one is decided by the calling component, which is simulated, and not here.
+/// A request that times out has an unknown outcome, never "off". This class does not verify a successful request with
+/// a second one. The calling component decides that, because it also runs in the simulator.
 /// </remarks>
 internal sealed class FenceRunner(
     NodeId self, ClusterConfiguration configuration, ChildRunner children, FenceRunner.Answer answer)
@@ -32,8 +32,8 @@ internal sealed class FenceRunner(
 
     private readonly ParameterFiles _files = new();
 
-    // Both are keyed by path. A previous watchdog is stopped once its successor runs, and an added node may bring a
-    // poison pill.
+    // Both are keyed by path, because the configuration can change: a replaced watchdog is stopped only once its
+    // successor runs, and an added node may bring another poison pill disk.
     private readonly ConcurrentDictionary<string, WatchdogThread> _watchdogs = [];
     private readonly ConcurrentDictionary<string, PoisonPill> _pills = [];
 
@@ -45,7 +45,7 @@ internal sealed class FenceRunner(
     /// <summary>Where fence agents are installed.</summary>
     public string Folder { get; init; } = DefaultFolder;
 
-    /// <summary>Null if this process opens the disk of a poison pill for each request.</summary>
+    /// <summary>Serves the poison pill disks; null if this process opens a disk itself for each request.</summary>
     public SharedDisks? Disks { get; init; }
 
     public FenceMetaData MetaData { get; init; } = new(children);
@@ -62,12 +62,13 @@ internal sealed class FenceRunner(
         foreach (var watchdog in _watchdogs.Values) watchdog.Dispose();
     }
 
+    /// <summary>Returns why this machine cannot use the device; null if it can.</summary>
     public string? WhyNotUsable(FencingDevice device)
     {
-        var why = device.IsWatchdog ? HardwareWatchdog.WhyNotUsable(FileOf(device))
-            : PathOf(device.Agent) is { } path
-            ? ProgramFile.WhyNotRunnable(path)
-            : "it is no fence agent: fence_NAME or the path of a program";
+        string? why;
+        if (device.IsWatchdog) why = HardwareWatchdog.WhyNotUsable(FileOf(device));
+        else if (PathOf(device.Agent) is { } path) why = ProgramFile.WhyNotRunnable(path);
+        else why = "it is no fence agent: fence_NAME or the path of a program";
         if (device.IsPoisonPill && !File.Exists(ParameterOf(device, SharedDisk)))
             why = $"'{SharedDisk}' must name a disk or file that all nodes share";
         return why is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {why}";
@@ -76,12 +77,10 @@ internal sealed class FenceRunner(
     public void Ask(int component, PowerCall call)
     {
         var device = call.Device;
-        if (device.IsPoisonPill && call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check)
+        var isPillAction = call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check;
+        if (device.IsPoisonPill && isPillAction)
         {
-            var pill = _pills.GetOrAdd(
-                ParameterOf(device, SharedDisk) ?? "",
-                disk =>
-                    new PoisonPill(() => new(disk, configuration.Name, self, Disks?.Add(disk, isExclusive: false))));
+            var pill = _pills.GetOrAdd(ParameterOf(device, SharedDisk) ?? "", CreatePoisonPill);
             _ = pill.AskAsync(call).ContinueWith(
                 asked => answer(component, asked.Result), TaskContinuationOptions.ExecuteSynchronously);
             return;
@@ -89,14 +88,19 @@ internal sealed class FenceRunner(
 
         if (device.IsWatchdog)
         {
-            _watchdogs.GetOrAdd(FileOf(device), WatchdogThread.Of).Ask(call, reply => answer(component, reply));
+            var watchdog = _watchdogs.GetOrAdd(FileOf(device), WatchdogThread.Of);
+            watchdog.Ask(call, reply => answer(component, reply));
             return;
         }
 
         RunAgent(component, call, agent => agent.StepOfNodeFor(call));
     }
 
-    /// <summary>See <see cref="AgentScopes.Apply"/> and <see cref="AgentScopes.ToRemember"/>.</summary>
+    /// <summary>
+    /// Reads the meta-data of the fence agents, and returns the configuration with each device that unfences marked as
+    /// cutting off storage. See <see cref="AgentScopes.Apply"/> and <see cref="AgentScopes.ToRemember"/>.
+    /// </summary>
+    /// <param name="remembered">The agents that are known to need unfencing; see <see cref="UnfencingAgents"/>.</param>
     public async Task<ClusterConfiguration> ScopeAsync(
         ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
@@ -114,12 +118,16 @@ internal sealed class FenceRunner(
     public async Task<FencingDevice?> FindMisjudgedAsync()
     {
         foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumed).DistinctBy(each => each.Agent))
-            if (PathOf(device.Agent) is { } path && FenceMetaData.HasFailed(path)
-                && (await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false)).Unfences)
-                return device;
+        {
+            if (PathOf(device.Agent) is not { } path || !FenceMetaData.HasFailed(path)) continue;
+            var abilities = await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false);
+            if (abilities.Unfences) return device;
+        }
+
         return null;
     }
 
+    /// <summary>Resolves the device's parameters, gets the agent's abilities, and then runs the agent.</summary>
     /// <param name="choose">Chooses the action, once the abilities of the agent are known.</param>
     public void RunAgent(int component, PowerCall call, Func<FenceAgent, FenceStep> choose)
     {
@@ -135,6 +143,7 @@ internal sealed class FenceRunner(
         var spec = new ChildSpec(
             path, Arguments: [], Environment, Input: "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
         var rules = new FenceParameters(device);
+        // Do not read the files of parameters that would be ignored anyway.
         var given = device.Parameters.Where(
             each => !ParameterName.IsFromFile(each.Key) || rules.WhyIgnored(each.Key, each.Value) is null);
         _files.Resolve([.. given], parameters => MetaData.Get(spec, abilities => Run(parameters, abilities)));
@@ -142,6 +151,7 @@ internal sealed class FenceRunner(
         void Run(ResolvedParameters parameters, FenceAbilities abilities)
         {
             var agent = new FenceAgent(device with { Parameters = parameters.All }, abilities);
+            // The values that were read from files must obey the same rules as those in the configuration.
             var unfit =
                 from each in parameters.All.Except(device.Parameters)
                 let why = rules.WhyIgnored(each.Key, each.Value)
@@ -167,6 +177,9 @@ internal sealed class FenceRunner(
             };
     }
 
+    private PoisonPill CreatePoisonPill(string disk) =>
+        new(() => new PoisonPillFile(disk, configuration.Name, self, Disks?.Add(disk, isExclusive: false)));
+
     private Task<FenceAbilities> DescribeAsync(string agent, bool isUrgent)
     {
         if (PathOf(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
@@ -183,6 +196,7 @@ internal sealed class FenceRunner(
     private static string? ParameterOf(FencingDevice device, string name) =>
         device.Parameters.FirstOrDefault(each => each.Key == name).Value;
 
+    /// <summary>Returns the path of an agent; null if it is neither an absolute path nor <c>fence_NAME</c>.</summary>
     private string? PathOf(string agent)
     {
         if (Path.IsPathFullyQualified(agent)) return agent;

@@ -6,7 +6,7 @@ namespace Ocf.Real;
 
 /// <summary>
 /// The watchdog of this machine (<c>/dev/watchdog</c>, paper 4.4.3). It resets the machine if this process does not
-/// write to it in time, whatever became of the process.
+/// write to it ("feed" it) in time, even if the process hangs or has died.
 /// </summary>
 /// <param name="control">The <c>ioctl</c> of the system.</param>
 /// <param name="attributes">The folder in which the kernel describes its watchdogs.</param>
@@ -15,6 +15,7 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
     public const string DefaultPath = "/dev/watchdog";
     public const string DefaultAttributes = "/sys/class/watchdog";
 
+    // The ioctl requests WDIOC_SETTIMEOUT and WDIOC_GETSUPPORT, and the option WDIOF_MAGICCLOSE.
     private const uint SetTimeout = 0xC0045706;
     private const uint GetSupport = 0x80285700;
     private const int MagicClose = 0x100;
@@ -32,6 +33,10 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
     public static string? WhyNotUsable(string path) =>
         File.Exists(path) ? null : $"this machine has no {path}; load the driver of its watchdog, such as softdog";
 
+    /// <summary>
+    /// Executes a request. <c>KeepOn</c> arms and feeds the watchdog, <c>On</c> disarms it, and any other action resets
+    /// the machine.
+    /// </summary>
     public PowerReply Do(PowerCall call, string path)
     {
         // A late feed must not prevent a reset that has been triggered.
@@ -51,8 +56,8 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
                     _file = null;
                     return new PowerReply(call.Id, PowerOutcome.On, Reason: "");
                 default:
-                    // Trigger a reset. A driver that cannot count one second keeps its timeout. Closing the file would
-                    // feed it once more.
+                    // Trigger a reset with a timeout of one second. A driver that does not support that keeps its old
+                    // timeout. The file stays open, because closing it would feed the watchdog once more.
                     _file ??= Open(path, call);
                     _isResetting = true;
                     TrySet(_file, seconds: 1);
@@ -70,6 +75,7 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
     private static FileStream OpenFile(string path) =>
         new(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
 
+    /// <summary>Opens the device, which arms it, and sets its timeout. Throws if it is unfit for fencing.</summary>
     private FileStream Open(string path, PowerCall call)
     {
         var file = OpenFile(path);
@@ -79,6 +85,7 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
             ? WhyStoppedByClose(file)
             : $"it cannot be set to {seconds} s: {Marshal.GetLastPInvokeErrorMessage()}";
         if (fault is null) return file;
+        // Opening has armed the watchdog, so disarm it again, unless other nodes may already rely on it.
         using (file)
             if (!call.IsRunning)
                 file.WriteByte(Disarm);
@@ -99,6 +106,7 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
         if ((info[0] & MagicClose) != 0 || identity == "IPMI") return null;
         var name = File.ResolveLinkTarget(file.Name, returnFinalTarget: true)?.Name ?? Path.GetFileName(file.Name);
         var folder = Path.Combine(attributes, name == "watchdog" ? "watchdog0" : name);
+        // With "nowayout", nothing can stop the watchdog. The identity shows that the folder describes this device.
         return Attribute("identity") == identity && Attribute("nowayout") == "1"
             ? null
             : "its driver has no WDIOF_MAGICCLOSE, so it would stop if this process died; "

@@ -26,7 +26,7 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
 
         try
         {
-            // A disk may hang, so it gets no thread of the pool.
+            // A disk may hang, so use a dedicated thread instead of one from the pool.
             var request = Task.Factory.StartNew(
                 () => Do(call), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
             return await request.WaitAsync(call.Timeout).ConfigureAwait(false);
@@ -43,8 +43,11 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         try
         {
             if (call.Action == PowerAction.Condemn)
-                return new PowerReply(
-                    call.Id, PowerOutcome.Off, Reason: "") { Reader = disk.Condemn(call.Target, call.Life) };
+            {
+                var registered = disk.Condemn(call.Target, call.Life);
+                return new PowerReply(call.Id, PowerOutcome.Off, Reason: "") { Reader = registered };
+            }
+
             var (reader, pill) = disk.ReadPill(call.Target, call.Life);
             return new PowerReply(call.Id, PowerOutcome.On, Reason: "") { Life = pill, Reader = reader };
         }

@@ -6,12 +6,15 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The layout of the shared disk or file on which nodes write poison pills, which are requests that an incarnation of
-/// another node must end (paper 4.4.3). Each node has one block in which it registers its own current incarnation, and
-/// one block for each other node, in which that node writes the latest incarnation that it wants ended. No block has
+/// Reads and writes poison pills on a shared disk or file. A pill is a request that an incarnation of another node must
+/// end (paper 4.4.3). Each node has an area of blocks. In the first it registers its own current incarnation. Then
+/// there is one block for each other node, in which that node writes the latest incarnation that must end. No block has
 /// two writers, because an older pill could then overwrite a newer one.
 /// </summary>
-/// <remarks>Block: magic 8, incarnation 8, length of the cluster's name 4, that name, crc 4. Little endian.</remarks>
+/// <remarks>
+/// A block holds, little-endian: the magic number (8 bytes), the incarnation (8), the length of the cluster's name (4),
+/// that name, and a CRC-32 (4).
+/// </remarks>
 /// <param name="self">The node that writes.</param>
 /// <param name="disk">Null to open the path for each request.</param>
 internal sealed class PoisonPillFile(string path, string cluster, NodeId self, ISharedDisk? disk = null)
@@ -22,14 +25,16 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     /// <summary>The number of blocks for one node.</summary>
     private const int Blocks = 1 + NodeSet.Capacity;
 
+    /// <summary>The text "ocfpill" and a line feed.</summary>
     private const ulong Magic = 0x0a_6c_6c_69_70_66_63_6f;
-    private const int NameAt = 20;
+    private const int IncarnationOffset = 8, NameLengthOffset = 16, NameAt = 20;
 
     private readonly byte[] _name = Encoding.UTF8.GetBytes(cluster);
 
+    /// <summary>Reads the pills for a node, and optionally registers its incarnation.</summary>
     /// <param name="incarnation">The incarnation to register as the reader of this disk; zero to register none.</param>
     /// <returns>
-    /// The incarnation of that node which has registered, and the last one that is to end; zero for none.
+    /// The node's registered incarnation, and the latest incarnation for which there is a pill; each is zero for none.
     /// </returns>
     public (ulong Reader, ulong Pill) ReadPill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
@@ -40,7 +45,7 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
 
     /// <summary>Writes a poison pill for an incarnation of that node.</summary>
     /// <param name="incarnation">Zero for the incarnation that the node itself has registered.</param>
-    /// <returns>The incarnation of that node which has registered; zero for none.</returns>
+    /// <returns>The node's registered incarnation; zero for none.</returns>
     public ulong Condemn(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
         var (present, pill) = Read(file, node);
@@ -49,16 +54,15 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         return present;
     });
 
-    /// <returns>
-    /// The incarnation that the node has written itself, and the last one that some node wants to end.
-    /// </returns>
+    /// <summary>Returns the node's registered incarnation, and the latest one for which there is a pill.</summary>
     private (ulong Present, ulong Pill) Read(ISharedDisk file, NodeId node)
     {
         using var buffer = new AlignedBlocks(Blocks);
         var content = buffer.Bytes;
-        // Validate the first block too: a file system in use has other data there, though its later blocks may be
-        // empty.
-        IncarnationIn(content[..file.Read(content[..BlockLength], at: 0)]);
+        // Validate the disk's first block too, which throws on foreign data. A file system that is in use has data
+        // there, although its later blocks may be empty.
+        var firstBlockLength = file.Read(content[..BlockLength], at: 0);
+        IncarnationIn(content[..firstBlockLength]);
         var length = file.Read(content, PlaceOf(node, block: 0));
         var pill = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
@@ -66,17 +70,17 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         return (IncarnationIn(content[..Math.Min(length, BlockLength)]), pill);
     }
 
-    /// <returns>Zero if nothing was written there.</returns>
+    /// <summary>Validates a block, and returns the incarnation in it; zero if the block was never written.</summary>
     private ulong IncarnationIn(ReadOnlySpan<byte> block)
     {
         if (!block.ContainsAnyExcept((byte)0)) return 0;
         var end = NameAt + _name.Length;
         if (block.Length < BlockLength || BinaryPrimitives.ReadUInt64LittleEndian(block) != Magic)
             throw new IOException($"{path} has other data; if it is free, fill its first 17 megabytes with zeros");
-        if (Crc32.HashToUInt32(block[..end]) != BinaryPrimitives.ReadUInt32LittleEndian(block[end..])
-            || !block[NameAt..end].SequenceEqual(_name))
+        var isIntact = Crc32.HashToUInt32(block[..end]) == BinaryPrimitives.ReadUInt32LittleEndian(block[end..]);
+        if (!isIntact || !block[NameAt..end].SequenceEqual(_name))
             throw new IOException($"{path} is damaged, or belongs to another cluster than {cluster}");
-        return BinaryPrimitives.ReadUInt64LittleEndian(block[8..]);
+        return BinaryPrimitives.ReadUInt64LittleEndian(block[IncarnationOffset..]);
     }
 
     private void Write(ISharedDisk file, NodeId node, int block, ulong incarnation)
@@ -86,8 +90,8 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         content.Clear();
         var end = NameAt + _name.Length;
         BinaryPrimitives.WriteUInt64LittleEndian(content, Magic);
-        BinaryPrimitives.WriteUInt64LittleEndian(content[8..], incarnation);
-        BinaryPrimitives.WriteInt32LittleEndian(content[16..], _name.Length);
+        BinaryPrimitives.WriteUInt64LittleEndian(content[IncarnationOffset..], incarnation);
+        BinaryPrimitives.WriteInt32LittleEndian(content[NameLengthOffset..], _name.Length);
         _name.CopyTo(content[NameAt..]);
         BinaryPrimitives.WriteUInt32LittleEndian(content[end..], Crc32.HashToUInt32(content[..end]));
         file.Write(content, PlaceOf(node, block));

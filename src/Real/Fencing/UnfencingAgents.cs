@@ -5,10 +5,14 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>The file in the data directory that lists the agents which have asked for unfencing, one a line.</summary>
+/// <summary>
+/// Remembers which fence agents have declared in their meta-data that they need unfencing, so that the next start does
+/// not depend on reading it. The list is a file in the data directory, with one agent per line.
+/// </summary>
 internal sealed class UnfencingAgents(string directory)
 {
-    // Static, because a node whose disk is full would otherwise restart again and again on learning of the same agent.
+    // The agents that this process has found to need unfencing. The set is static, so that it outlives an incarnation:
+    // a node whose full disk cannot store the list would otherwise restart again and again for the same agent.
     private static readonly ConcurrentDictionary<string, bool> Learned = new();
 
     private readonly string _path = Path.Combine(directory, "unfencing-agents");
@@ -18,7 +22,8 @@ internal sealed class UnfencingAgents(string directory)
 
     public static bool IsLearned(string agent) => Learned.ContainsKey(agent);
 
-    /// <exception cref="StoreFault">The file is there, and cannot be read.</exception>
+    /// <summary>Returns the stored agents; none if there is no file.</summary>
+    /// <exception cref="StoreFault">The file exists, but cannot be read.</exception>
     public string[] Read()
     {
         try
@@ -31,7 +36,8 @@ internal sealed class UnfencingAgents(string directory)
         }
     }
 
-    /// <returns>Why it cannot be written; null if it is.</returns>
+    /// <summary>Stores the agents of that configuration that need unfencing, if the list has changed.</summary>
+    /// <returns>A warning if the file cannot be written; null on success.</returns>
     public string? Save(ClusterConfiguration running)
     {
         string[] agents = [.. AgentScopes.ToRemember(running)];

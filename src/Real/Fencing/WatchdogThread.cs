@@ -4,7 +4,8 @@ namespace Ocf.Real;
 
 /// <summary>
 /// Calls a watchdog on a thread of its own, and waits for it only briefly. The driver of an IPMI watchdog waits for its
-/// controller, which may take seconds, and a node that sends no heartbeats meanwhile is fenced.
+/// controller, which may take seconds, and a node that sends no heartbeats meanwhile is fenced. A "feed" is the
+/// <c>KeepOn</c> call that restarts the watchdog's countdown.
 /// </summary>
 /// <remarks>
 /// The other nodes allow for one late feed (<see cref="Resources.WatchdogTimes"/>). A feed that was requested while
@@ -18,6 +19,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
     /// <summary>How long disposal waits for the call that stops the watchdog of a node that has left.</summary>
     private const int EndMilliseconds = 10_000;
 
+    // _work guards the queue and wakes the watchdog's thread. _done wakes the node's thread when a call has ended.
     private readonly SystemGate _work = new();
     private readonly SystemGate _done = new();
     private readonly Queue<(PowerCall Call, Action<PowerReply> Answer)> _calls = new();
@@ -38,7 +40,9 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
         return new WatchdogThread(asked => device.Do(asked, path), device.Dispose);
     }
 
-    /// <summary>Called on the node's thread.</summary>
+    /// <summary>
+    /// Queues a call, and waits up to <see cref="Timeout"/> for it to end. Called on the node's thread.
+    /// </summary>
     public void Ask(PowerCall asked, Action<PowerReply> answer)
     {
         if (Begin(asked) is { } instead)
@@ -53,13 +57,23 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
             _work.Pulse();
         }
 
-        if (_thread is null) (_thread = new Thread(Loop) { Name = "watchdog", IsBackground = true }).Start();
+        if (_thread is null)
+        {
+            _thread = new Thread(Loop) { Name = "watchdog", IsBackground = true };
+            _thread.Start();
+        }
+
         using (_done.Hold())
         {
             var began = Environment.TickCount64;
             var limit = (long)Timeout.TotalMilliseconds;
-            for (var rest = limit; _open > 0 && rest > 0; rest = limit - (Environment.TickCount64 - began))
+            var rest = limit;
+            while (_open > 0 && rest > 0)
+            {
                 _done.Wait((int)rest);
+                rest = limit - (Environment.TickCount64 - began);
+            }
+
             _wasSlow = _open > 0;
         }
     }
@@ -75,7 +89,8 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
         _thread?.Join(EndMilliseconds);
     }
 
-    /// <returns>The reply to give for a feed that is skipped; null if the call is to be made.</returns>
+    /// <summary>Counts the call as pending, unless it is a feed that must be skipped.</summary>
+    /// <returns>The reply to give for a skipped feed; null if the call is to be made.</returns>
     private PowerReply? Begin(PowerCall asked)
     {
         using var hold = _done.Hold();
@@ -110,6 +125,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> call, Action cl
         close();
     }
 
+    /// <summary>Waits for the next call. Returns null once the thread is stopping and no call is left.</summary>
     private (PowerCall Call, Action<PowerReply> Answer)? TakeNext()
     {
         using var hold = _work.Hold();

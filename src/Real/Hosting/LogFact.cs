@@ -16,10 +16,12 @@ public enum LogEvent
 /// The machine-readable part of a line in the JSON log. The line's text may change, but these fields are stable.
 /// </summary>
 /// <param name="Subjects">The lost nodes, the members, the fenced node, or the resource.</param>
-/// <param name="Took">The time of the fence device or the agent; zero for other events.</param>
+/// <param name="Took">How long the fence device or the agent ran; zero for other events.</param>
 public sealed record LogFact(LogEvent Event, IReadOnlyList<string> Subjects, TimeSpan Took = default)
 {
-    /// <summary>Null for a line without a fact, such as that of another program.</summary>
+    /// <summary>
+    /// Parses a line of the JSON log. Returns null for a line without a fact, such as that of another program.
+    /// </summary>
     public static (DateTimeOffset At, LogFact Fact)? Read(string line)
     {
         try

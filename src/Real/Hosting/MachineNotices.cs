@@ -4,8 +4,8 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// Risks that a node finds on its machine. They do not lower the health: a cluster may have run with them for years,
-/// and scripts wait for the health to be OK.
+/// Creates the status findings for risks that a node detects on its machine. They do not lower the health level: a
+/// cluster may have run with them for years, and scripts wait for the health to be OK.
 /// </summary>
 internal static class MachineNotices
 {

@@ -51,6 +51,7 @@ internal sealed class Mailbox(IGate gate)
         gate.Pulse();
     }
 
+    /// <summary>Reports that the disk has made all writes up to that sequence number durable.</summary>
     public void PostDurable(long sequence)
     {
         using var hold = new GateHold(gate);
@@ -65,13 +66,13 @@ internal sealed class Mailbox(IGate gate)
         gate.Pulse();
     }
 
-    /// <summary>Waits unless there is something to do. The wait may end without work.</summary>
-    /// <param name="milliseconds">How long at most; -1 for ever.</param>
+    /// <summary>Blocks until there is something to do. The wait may also end without work.</summary>
+    /// <param name="milliseconds">The timeout; -1 for none.</param>
     public void Wait(int milliseconds)
     {
         using var hold = new GateHold(gate);
-        if (!_stopping && _durable is null && _work.Count + _asked.Count == 0 && milliseconds != 0)
-            gate.Wait(milliseconds);
+        var isIdle = !_stopping && _durable is null && _work.Count + _asked.Count == 0;
+        if (isIdle && milliseconds != 0) gate.Wait(milliseconds);
     }
 
     /// <summary>

@@ -16,8 +16,8 @@ namespace Ocf.Real;
 internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log) : IHostObserver
 {
     /// <summary>
-    /// By component: whether its steps can change the status. The liveness and link components run constantly, and do
-    /// not.
+    /// For each component, by index: whether its steps can change the status. Those of the liveness and link components
+    /// cannot, and they run constantly.
     /// </summary>
     private readonly bool[] _isShown =
     [
@@ -33,22 +33,27 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>The minimum time between two log lines about one faulty peer, in milliseconds.</summary>
     private const long BetweenComplaints = 60_000;
 
+    /// <summary>For each node, the tick count before which no further fault of that peer is logged.</summary>
     private readonly long[] _quietUntil = new long[NodeSet.Capacity];
     private PacketRefusalText _strangers = new(configuration);
     private long _differUntil;
+
+    // The last logged state, so that only changes are logged.
     private bool? _quorate;
     private NodeSet _reachable;
     private ViewId _view;
     private int _level;
+
+    /// <summary>Set once the node has left. <see cref="Left"/> is raised with it after the goodbye.</summary>
     private Departing? _departure;
 
-    /// <summary>Something that the node's status shows may have changed.</summary>
+    /// <summary>Raised when something that the node's status shows may have changed.</summary>
     public event Action? Changed;
 
-    /// <summary>The node has left cleanly.</summary>
+    /// <summary>Raised when the node has left cleanly.</summary>
     public event Action<Departing>? Left;
 
-    /// <summary>This incarnation of the node counts as over.</summary>
+    /// <summary>Raised when this incarnation must end, so that the node restarts as a new one.</summary>
     public event Action<LifeOver>? Overruled;
 
     /// <summary>
@@ -73,7 +78,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         switch (raised)
         {
             case ItemDelivered:
-                return; // Comes for each message of a group.
+                return; // Raised for each message of a process group, and does not affect the status.
             case ConnectivityChanged { Connectivity: var seen }:
                 OnContactsChanged(seen.Reachable - seen.Self);
                 break;
@@ -197,9 +202,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>Logs the result of an agent. Monitors with an expected result are not logged.</summary>
     public void OnAgentRan(Resource resource, AgentAction action, AgentReply reply, TimeSpan took)
     {
-        if (action == AgentAction.Monitor && AgentVerdict.IsRunning(reply)) return;
-        if (action == AgentAction.Monitor && AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && reply.Reason == "")
-            return;
+        if (action == AgentAction.Monitor && IsExpectedMonitorResult(reply)) return;
         var text = $"{Word(action)} {resource.Id}: " + reply.Outcome switch
         {
             AgentOutcome.Exited => $"exit code {reply.ExitCode}",
@@ -221,6 +224,9 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _strangers.Of(refusal));
 
     public void OnNotesLost(string why) => log.Warning("store", why);
+
+    private static bool IsExpectedMonitorResult(AgentReply reply) =>
+        AgentVerdict.IsRunning(reply) || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && reply.Reason == "");
 
     private static string Word<T>(T value)
         where T : struct, Enum =>
