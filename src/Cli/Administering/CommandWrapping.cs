@@ -9,7 +9,8 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class CommandWrapping
 {
-    /// <param name="run">Gets the command's own action as its second argument.</param>
+    /// <summary>Replaces the command's action, and returns the same command.</summary>
+    /// <param name="run">The new action. Its second argument invokes the original action.</param>
     public static Command Within(
         this Command command, Func<ParseResult, Func<Task<int>>, CancellationToken, Task<int>> run)
     {

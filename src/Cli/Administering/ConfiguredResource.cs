@@ -24,27 +24,32 @@ internal static class ConfiguredResource
         known.CompleteResources();
         yield return EditCommand.Create(
             "update", "Change settings of a resource; an empty value resets one", [known, settings], terminal,
-            parsed => new((
-                Update(parsed.GetRequiredValue(known), parsed.GetValue(settings) ?? []), parsed.GetValue(known))));
+            parsed => EditOn(
+                Update(parsed.GetRequiredValue(known), parsed.GetValue(settings) ?? []), parsed.GetValue(known)));
         yield return Meta(known, terminal);
         var next = new Argument<string>("NEW-ID") { Description = "Its new id" };
         yield return EditCommand.Create(
             "rename", "Give a resource or group another id; it restarts only if its agent knows it by the id",
             [known, next], terminal,
-            parsed => new((
+            parsed => EditOn(
                 new RenameResource(parsed.GetRequiredValue(known), parsed.GetRequiredValue(next)),
-                parsed.GetValue(next))));
+                parsed.GetValue(next)));
         yield return EditCommand.Create(
             "delete", "Stop a resource or group, and take it out of the cluster with its constraints", [known],
-            terminal, parsed => new((new DeleteResource(parsed.GetRequiredValue(known)), null)));
+            terminal, parsed => EditOn(new DeleteResource(parsed.GetRequiredValue(known)), subject: null));
     }
 
     /// <summary>
     /// Builds the edit for an update. Unlike in pcs, an update also accepts 'clone' and 'promotable'.
     /// </summary>
-    internal static FileEdit Update(string id, string[] settings) => settings.Any(it => it is "clone" or "promotable")
-        ? new UpdateResource(id, settings)
-        : new PcsResourceEdit(["update", id, .. settings]);
+    internal static FileEdit Update(string id, string[] settings) =>
+        settings.Any(it => it is "clone" or "promotable")
+            ? new UpdateResource(id, settings)
+            : new PcsResourceEdit(["update", id, .. settings]);
+
+    /// <summary>Pairs an edit with the resource that <see cref="EditCommand"/> then waits for, if any.</summary>
+    private static ValueTask<(FileEdit Edit, string? Subject)> EditOn(FileEdit edit, string? subject) =>
+        new((edit, subject));
 
     private static Command Meta(Argument<string> id, Terminal terminal)
     {
@@ -61,7 +66,7 @@ internal static class ConfiguredResource
                 ["delete", var name] => [$"{name}="],
                 var given => given,
             };
-            return new((Update(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id)));
+            return EditOn(Update(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id));
         });
     }
 }

@@ -4,7 +4,9 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf constraint</c>: where resources run, together or apart, and in which order.</summary>
+/// <summary>
+/// <c>ocf constraint</c>: manages the rules for where resources run, together or apart, and in which order.
+/// </summary>
 internal static class ConstraintCommand
 {
     public static Command Create(Terminal terminal)
@@ -24,9 +26,9 @@ internal static class ConstraintCommand
                 foreach (var constraint in ClusterList.ConstraintsOf(file)) terminal.Output.WriteLine(constraint);
             }),
             EditCommand.Create("add", "Add a constraint", [words], terminal, parsed =>
-                new((new AddConstraint(WordsOf(parsed.GetValue(words))), null))).With(new MayExistOption()),
+                WithoutSubject(new AddConstraint(WordsOf(parsed.GetValue(words))))).With(new MayExistOption()),
             EditCommand.Create("remove", "Remove a constraint", [words], terminal, parsed =>
-                new((new RemoveConstraint(WordsOf(parsed.GetValue(words))), null))),
+                WithoutSubject(new RemoveConstraint(WordsOf(parsed.GetValue(words))))),
             OfKind("colocation", "add vip with Promoted db INFINITY | remove vip db", terminal),
             OfKind("order", "promote db then start vip | set fs vip web | remove db vip", terminal),
             OfKind("location", "vip prefers alice=100 | vip avoids bob | remove vip avoids bob", terminal),
@@ -44,11 +46,14 @@ internal static class ConstraintCommand
         return EditCommand.Create(kind, $"Add or remove {kind} constraints, as with pcs", [words], terminal, parsed =>
         {
             var edit = new PcsConstraintEdit(kind, WordsOf(parsed.GetValue(words)), MayExistOption.IsGiven(parsed));
-            return new((edit, null));
+            return WithoutSubject(edit);
         }).With(new MayExistOption());
     }
 
-    /// <summary>A constraint may also be given as one word in quotes.</summary>
+    /// <summary>Wraps an edit for <see cref="EditCommand"/>, which has no particular resource to wait for.</summary>
+    private static ValueTask<(FileEdit Edit, string? Subject)> WithoutSubject(FileEdit edit) => new((edit, null));
+
+    /// <summary>Splits the arguments at spaces, because a constraint may also be one argument in quotes.</summary>
     private static string[] WordsOf(string[]? given) =>
         string.Join(' ', given ?? []).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -7,7 +7,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// <c>ocf resource create</c>. It asks the agent on this machine to check the parameters and to advise the timeouts.
+/// <c>ocf resource create</c>: adds a resource. The agent on this machine is used to check the parameters and to
+/// suggest the timeouts.
 /// </summary>
 internal sealed class CreateResourceCommand(Argument<string[]> settings, Terminal terminal)
 {
@@ -40,6 +41,7 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         .With(_agentRoot, _unchecked, _group, _disabled, new MayExistOption())
         .With(_position.Options);
 
+    /// <summary>Checks the command line and builds the edit. The subject is the id of the new resource.</summary>
     private async ValueTask<(FileEdit Edit, string? Subject)> ReadAsync(ParseResult parsed)
     {
         var id = parsed.GetRequiredValue(_id);
@@ -51,6 +53,7 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         var agent = described?.Agent.ToString() ?? parsed.GetRequiredValue(_agent);
         if (checksParameters && described is { Agent.IsService: false })
         {
+            // The agent's parameters come first, before keywords such as 'op' and 'meta'.
             var parameters = AgentArguments.Read([.. words.TakeWhile(each => each.Contains('='))]);
             AgentArguments.Check(described, parameters, terminal);
         }
@@ -79,13 +82,17 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         Previews.Confirm($"create {id}", [new Consequence(Consequence.Outage, harm, IsHarmful: true)], terminal);
     }
 
-    /// <summary>Asks the agent of this machine for its meta-data. Null if it is missing and not needed.</summary>
+    /// <summary>
+    /// Reads the meta-data of the agent on this machine. The agent must be installed if the parameters are checked, or
+    /// if its short name has to be resolved. Otherwise returns null if it is missing.
+    /// </summary>
     private static async Task<DescribedAgent?> DescribeAsync(
         AgentBench bench, string agent, bool checksParameters, bool isUnchecked)
     {
         var whole = AgentName.TryParse(agent);
         if (checksParameters || (whole is null && !isUnchecked))
             return await AgentArguments.DescribeAsync(bench, agent);
-        return whole is null || bench.WhyNotRunnable(whole) is not null ? null : await bench.DescribeAsync(whole);
+        if (whole is null || bench.WhyNotRunnable(whole) is not null) return null;
+        return await bench.DescribeAsync(whole);
     }
 }

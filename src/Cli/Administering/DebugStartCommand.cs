@@ -6,8 +6,8 @@ using Ocf.Real;
 namespace Ocf.Cli;
 
 /// <summary>
-/// <c>ocf resource debug-start</c>: starts a resource by hand on this machine, and shows all that its agent says. The
-/// cluster must not touch the resource meanwhile, or it could run twice.
+/// <c>ocf resource debug-start</c>: starts a resource by hand on this machine, and shows all of its agent's output. The
+/// cluster must not manage the resource meanwhile, or it could run twice.
 /// </summary>
 internal static class DebugStartCommand
 {
@@ -27,8 +27,8 @@ internal static class DebugStartCommand
             var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Timeout, stop);
             var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
             var name = parsed.GetRequiredValue(id);
-            if (file.FindResource(name) is not (>= 0 and var index))
-                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource '{name}'");
+            var index = file.FindResource(name);
+            if (index < 0) throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource '{name}'");
             Check(file, name, await LocalNode.StatusAsync(parsed.GetValue(socket), stop));
             var resource = file.Resources[index];
             if (AgentName.TryParse(resource.Agent) is not { } agent)
@@ -43,7 +43,8 @@ internal static class DebugStartCommand
             var run = await bench.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
             {
                 Parameters = resource.Parameters,
-                Process = resource.Process with { HasCgroup = false }, // The node could not find that cgroup.
+                // No cgroup, because the node would not be able to find one that this command creates.
+                Process = resource.Process with { HasCgroup = false },
                 InClone = resource.CloneOptions,
                 UniqueInstance = resource.Instance,
             });
@@ -59,6 +60,10 @@ internal static class DebugStartCommand
         return command;
     }
 
+    /// <summary>
+    /// Refuses a start that could leave the resource running twice. The cluster must probe it on this node, this node
+    /// must have quorum, and the resource must be unmanaged and stopped everywhere.
+    /// </summary>
     private static void Check(ClusterConfiguration file, string id, Client.ClusterStatus status)
     {
         var local = status.Details.Node;

@@ -7,12 +7,13 @@ using Argument = System.CommandLine.Argument;
 namespace Ocf.Cli;
 
 /// <summary>
-/// A command that changes the configuration of the running cluster in one place. It ends when the cluster has
-/// carried the change out.
+/// Builds a command that makes one edit to the configuration of the running cluster. The command ends when the cluster
+/// has carried out the change.
 /// </summary>
 internal static class EditCommand
 {
     /// <param name="edit">Returns the edit to make, and the resource or group that it concerns, if any.</param>
+    /// <param name="skipsAgents">The command's option, if it has one, that skips the checks by the agents.</param>
     /// <param name="finish">Waits for any further steps that the change needs.</param>
     public static Command Create(
         string name, string description, Argument[] arguments, Terminal terminal,
@@ -40,8 +41,8 @@ internal static class EditCommand
                 });
                 var before = subject is null || parsed.GetValue(dryRun) ? null : await cluster.StatusAsync();
                 if (subject is not null) subject = before?.Resolve(subject) ?? subject;
-                if (await applier.EditAsync(file => ChangeWithNotes(order, file, terminal)) is not { } change) return;
-                if (parsed.GetValue(noWait)) return;
+                var change = await applier.EditAsync(file => ChangeWithNotes(order, file, terminal));
+                if (change is null || parsed.GetValue(noWait)) return;
                 if (finish is not null) await finish(cluster);
                 var shortfall = await change.AwaitCarriedOutAsync(subject, before);
                 terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
@@ -56,6 +57,8 @@ internal static class EditCommand
         return changed;
     }
 
+    /// <summary>Applies an edit to the content of a cluster file, and returns the new content.</summary>
+    /// <exception cref="CommandFailure">The edit cannot be applied.</exception>
     public static byte[] Change(FileEdit order, byte[] file)
     {
         var text = Encoding.UTF8.GetString(file);

@@ -29,7 +29,8 @@ internal static class HealthCommands
             async (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(id);
-                var how = Enum.Parse<ResourceHealth>(parsed.GetRequiredValue(health).Replace("-", ""), true);
+                var healthName = parsed.GetRequiredValue(health).Replace("-", "");
+                var how = Enum.Parse<ResourceHealth>(healthName, ignoreCase: true);
                 var why = parsed.GetValue(reason) ?? "";
                 var proof = parsed.GetValue(evidence) ?? "";
                 if (await cluster.Health.Of(name).ReportAsync(how, why, proof, stop)) return;

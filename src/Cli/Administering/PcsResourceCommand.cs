@@ -38,6 +38,9 @@ internal static class PcsResourceCommand
         };
     }
 
+    /// <param name="phrase">The words of the command in pcs, such as "group add". The last is the name here.</param>
+    /// <param name="subject">The name of the first argument, which identifies a resource or group.</param>
+    /// <param name="rest">The name and description of the remaining arguments.</param>
     private static Command Create(
         string phrase, string description, string subject, (string Name, string Description) rest, Terminal terminal,
         GroupPosition? position = null)
@@ -49,10 +52,10 @@ internal static class PcsResourceCommand
         };
         id.CompleteResources();
         var verbs = phrase.Split(' ');
-        var name = "";
-        return EditCommand.Create(
-            verbs[^1], description, [id, words], terminal, Read,
-            finish: phrase == "promotable" ? cluster => WarnIfNotPromotedAsync(cluster, name, terminal) : null);
+        var name = ""; // Set by Read, which runs before the warning.
+        Func<RunningCluster, Task>? finish = null;
+        if (phrase == "promotable") finish = cluster => WarnIfNotPromotedAsync(cluster, name, terminal);
+        return EditCommand.Create(verbs[^1], description, [id, words], terminal, Read, finish: finish);
 
         ValueTask<(FileEdit Edit, string? Subject)> Read(ParseResult parsed)
         {
@@ -64,7 +67,9 @@ internal static class PcsResourceCommand
         }
     }
 
-    /// <summary>An agent may give its promotion score only later, so a missing promotion is no failure.</summary>
+    /// <summary>
+    /// Warns if no instance is promoted. That is not a failure, because an agent may set its promotion score later.
+    /// </summary>
     private static async Task WarnIfNotPromotedAsync(RunningCluster cluster, string id, Terminal terminal)
     {
         await cluster.Client.Orders.SettleAsync(cluster.RemainingTime, cluster.Stop);
@@ -83,12 +88,18 @@ internal sealed class GroupPosition
         new("--after") { Description = "Start after this member of the group", HelpName = "RESOURCE" },
     ];
 
+    /// <summary>Returns the chosen option and its value as arguments for pcs, or nothing if neither is given.</summary>
     public string[] WordsOf(ParseResult parsed)
     {
-        string[] words =
-            [.. Options.SelectMany(each => parsed.GetValue(each) is { } id ? [each.Name, id] : Array.Empty<string>())];
-        return words.Length > 2
-            ? throw new CommandFailure(ExitCode.Usage, "give --before or --after, not both")
-            : words;
+        var words = new List<string>();
+        foreach (var option in Options)
+        {
+            if (parsed.GetValue(option) is not { } id) continue;
+            words.Add(option.Name);
+            words.Add(id);
+        }
+
+        if (words.Count > 2) throw new CommandFailure(ExitCode.Usage, "give --before or --after, not both");
+        return [.. words];
     }
 }

@@ -35,6 +35,7 @@ internal static class ResourceTextCommands
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id, or that of its group" };
         id.CompleteResources();
+        // The wrapper below runs the editor and sets these variables, before the inner command reads them.
         var shown = "";
         var edited = "";
         var path = "";
@@ -43,7 +44,8 @@ internal static class ResourceTextCommands
                 new((new ReplaceResource(parsed.GetRequiredValue(id), shown, edited, path), parsed.GetValue(id))));
         return command.Within(async (parsed, apply, stop) =>
         {
-            edited = shown = await ReadAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
+            shown = await ReadAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
+            edited = shown;
             var editor = FindEditor();
             // Use a folder that only its owner can enter, because parameters may be passwords.
             var folder = Directory.CreateTempSubdirectory("ocf-");
@@ -52,7 +54,9 @@ internal static class ResourceTextCommands
             try
             {
                 await File.WriteAllTextAsync(path, shown, stop);
-                if (ChildProcess.Run("/bin/sh", "-c", $"{editor} \"$1\"", "sh", path) is not 0 and var code)
+                // The shell runs the editor, because its setting may contain arguments.
+                var code = ChildProcess.Run("/bin/sh", "-c", $"{editor} \"$1\"", "sh", path);
+                if (code != 0)
                     throw new CommandFailure(ExitCode.Usage, $"nothing was changed: '{editor}' has exited with {code}");
                 edited = Encoding.UTF8.GetString(InputFiles.ReadBytes(path));
                 var result = await apply();
@@ -67,17 +71,21 @@ internal static class ResourceTextCommands
         });
     }
 
-    private static string FindEditor() =>
-        new[] { "VISUAL", "EDITOR" }.Select(Environment.GetEnvironmentVariable)
-            .FirstOrDefault(each => !string.IsNullOrWhiteSpace(each))
-        ?? (Console.IsInputRedirected
-            ? throw new CommandFailure(ExitCode.Usage, "there is no terminal; set EDITOR, or use 'ocf resource update'")
-            : "vi");
+    private static string FindEditor()
+    {
+        var editor = new[] { "VISUAL", "EDITOR" }.Select(Environment.GetEnvironmentVariable)
+            .FirstOrDefault(each => !string.IsNullOrWhiteSpace(each));
+        if (editor is not null) return editor;
+        if (Console.IsInputRedirected)
+            throw new CommandFailure(ExitCode.Usage, "there is no terminal; set EDITOR, or use 'ocf resource update'");
+        return "vi";
+    }
 
     private static async Task<string> ReadAsync(ParseResult parsed, string? id, CancellationToken stop)
     {
         var cluster = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop);
-        return ResourceText.Of(Encoding.UTF8.GetString((await cluster.ReadAsync()).File), id, out var fault)
+        var file = Encoding.UTF8.GetString((await cluster.ReadAsync()).File);
+        return ResourceText.Of(file, id, out var fault)
             ?? throw new CommandFailure(ExitCode.NoSuchObject, $"{fault?.Text}");
     }
 }

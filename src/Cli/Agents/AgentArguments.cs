@@ -53,6 +53,7 @@ internal static class AgentArguments
         throw new CommandFailure(ExitCode.Unavailable, why + hint);
     }
 
+    /// <summary>Parses <c>NAME=VALUE</c> arguments, and rejects a name that is given twice.</summary>
     public static KeyValuePair<string, string>[] Read(string[]? words)
     {
         var read = new List<KeyValuePair<string, string>>();

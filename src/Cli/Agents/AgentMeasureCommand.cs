@@ -5,7 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// <c>ocf agent measure</c>: how long the actions of an agent take here, for the simulator and <c>ocf rehearse</c>.
+/// <c>ocf agent measure</c>: measures how long an agent's actions take on this machine. The simulator and
+/// <c>ocf rehearse</c> can use the results.
 /// </summary>
 internal static class AgentMeasureCommand
 {

@@ -9,7 +9,9 @@ namespace Ocf.Cli;
 internal sealed class AgentStopwatch(
     AgentBench bench, DescribedAgent agent, IReadOnlyList<KeyValuePair<string, string>> parameters)
 {
+    /// <summary>The exit code by which an agent reports that its resource is stopped.</summary>
     private const int NotRunning = 7;
+
     private const int MonitorsOfEach = 3;
 
     private static readonly TimeSpan MonitorInterval = TimeSpan.FromSeconds(10);
@@ -28,7 +30,7 @@ internal sealed class AgentStopwatch(
 
     public ActionTimes Stop { get; } = new("stop");
 
-    /// <summary>The resource is an instance of a promotable clone, and is promoted and demoted each time.</summary>
+    /// <summary>Whether the resource is a promotable clone's instance, promoted and demoted in each round.</summary>
     public bool HasRoles { get; init; }
 
     public ActionTimes Promote { get; } = new("promote");
@@ -49,6 +51,7 @@ internal sealed class AgentStopwatch(
     /// </summary>
     private string Instance => $"ocf-test-{agent.Agent.Type}";
 
+    /// <summary>The measured times and failure rate, as a model of the agent for the simulator.</summary>
     public AgentModel Model => new(Start.Distribution, Stop.Distribution, Monitor.Distribution)
     {
         Promote = HasRoles ? Promote.Distribution : null,
@@ -68,8 +71,12 @@ internal sealed class AgentStopwatch(
             await SettleAsync();
             for (var watched = 0; watched < MonitorsOfEach; watched++)
                 Monitor.Add(await CallAsync("monitor", MonitorInterval));
-            foreach (var role in HasRoles ? [Promote, Demote] : Array.Empty<ActionTimes>())
-                role.Add(await CallAsync(role.Action, TimeSpan.Zero));
+            if (HasRoles)
+            {
+                Promote.Add(await CallAsync(Promote.Action, TimeSpan.Zero));
+                Demote.Add(await CallAsync(Demote.Action, TimeSpan.Zero));
+            }
+
             Stop.Add(await CallAsync("stop", TimeSpan.Zero));
             if (i + 1 < times) await Task.Delay(Pause, CancellationToken.None);
         }
@@ -82,8 +89,12 @@ internal sealed class AgentStopwatch(
     private async Task SettleAsync()
     {
         var since = Stopwatch.StartNew();
-        while (!(await CallAsync("monitor", MonitorInterval)).HasExited(0) && since.Elapsed < Timeout)
-            Unseen = since.Elapsed > Unseen ? since.Elapsed : Unseen;
+        while (true)
+        {
+            var monitor = await CallAsync("monitor", MonitorInterval);
+            if (monitor.HasExited(0) || since.Elapsed >= Timeout) return;
+            if (since.Elapsed > Unseen) Unseen = since.Elapsed;
+        }
     }
 
     private Task<AgentRun> CallAsync(string action, TimeSpan interval) => bench.RunAsync(new AgentInvocation(
@@ -97,7 +108,7 @@ internal sealed class AgentStopwatch(
     });
 }
 
-/// <summary>How long one action took each time.</summary>
+/// <summary>Collects the durations and failures of one agent action over many runs.</summary>
 internal sealed class ActionTimes(string action)
 {
     /// <summary>
@@ -124,18 +135,26 @@ internal sealed class ActionTimes(string action)
     public SpanDistribution Distribution => new(
         DistributionKind.Normal, Rounded(Median), Rounded((Tail - Median) * 100 / DeviationsToTail));
 
-    /// <summary>The share of all runs of these actions that have failed.</summary>
-    public static Probability FailureRate(ActionTimes[] actions) =>
-        new((int)(1_000_000L * actions.Sum(each => each.Failures) / Math.Max(actions.Sum(each => each.Count), 1)));
+    /// <summary>Returns the share of all runs of these actions that failed.</summary>
+    public static Probability FailureRate(ActionTimes[] actions)
+    {
+        var failures = actions.Sum(each => each.Failures);
+        var runs = Math.Max(actions.Sum(each => each.Count), 1);
+        var partsPerMillion = (int)(1_000_000L * failures / runs);
+        return new(partsPerMillion);
+    }
 
-    /// <param name="withReasons">The row of an action that has failed ends with its last failure.</param>
+    /// <param name="withReasons">Whether the row of an action that has failed ends with its last failure.</param>
     public static void WriteTable(ActionTimes[] actions, TextWriter output, bool withReasons)
     {
         output.WriteLine($"{"action",-8} {"runs",5} {"failed",7} {"median",9} {"p99",9}");
         foreach (var times in actions)
+        {
+            var reason = withReasons && times.Failures > 0 ? $"  {times.LastFailure}" : "";
             output.WriteLine(
                 $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
-                $"{Words.Span(times.Tail),9}{(withReasons && times.Failures > 0 ? $"  {times.LastFailure}" : "")}");
+                $"{Words.Span(times.Tail),9}{reason}");
+        }
     }
 
     public void Add(AgentRun run) => Add(run.Took, run.HasExited(0) ? null : $"{run}");
@@ -154,6 +173,7 @@ internal sealed class ActionTimes(string action)
         return sorted[Math.Min(sorted.Length - 1, sorted.Length * percent / 100)];
     }
 
+    /// <summary>Rounds to a multiple of 100 microseconds, and to at least that much.</summary>
     private static TimeSpan Rounded(TimeSpan time) =>
         TimeSpan.FromMicroseconds(Math.Max(100, Math.Round(time.TotalMicroseconds / 100) * 100));
 }

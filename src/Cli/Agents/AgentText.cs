@@ -17,7 +17,7 @@ internal static class AgentText
         }
     }
 
-    /// <param name="full">With the long text of every parameter.</param>
+    /// <param name="full">Whether to include the long description of every parameter.</param>
     public static void Write(DescribedAgent agent, bool full, TextWriter output)
     {
         if (agent.Description is not { } description) return;

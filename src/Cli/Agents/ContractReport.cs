@@ -31,6 +31,7 @@ internal sealed class ContractReport(Terminal terminal)
         terminal.Output.WriteLine(
             $"{rules.Count(rule => rule.Verdict == RuleVerdict.Held)} held, {failed} failed, " +
             $"{rules.Count(rule => rule.Verdict == RuleVerdict.Skipped)} skipped");
+        // The test ends with this rule if the agent's software is not installed.
         if (rules[^1].Id == ContractTest.Installed) return ExitCode.Unavailable;
         return failed == 0 ? ExitCode.Success : ExitCode.ClaimFailed;
     }

@@ -113,6 +113,7 @@ internal static class ArbiterCommand
         return command;
     }
 
+    /// <summary>Sends a request to the arbiter that runs in the <c>--data</c> folder, and returns its status.</summary>
     private static async Task<ArbiterStatus> AskAsync(ParseResult parsed, AdminRequest request)
     {
         var data = parsed.GetRequiredValue<string>("--data");
@@ -120,7 +121,8 @@ internal static class ArbiterCommand
         {
             var answer = await ArbiterControl.AskAsync(data, request)
                 ?? throw new CommandFailure(ExitCode.Indeterminate, "the arbiter has not answered; see its log");
-            return answer.Refusal is { } why ? throw new CommandFailure(ExitCode.Unsatisfied, why) : answer.Status;
+            if (answer.Refusal is { } why) throw new CommandFailure(ExitCode.Unsatisfied, why);
+            return answer.Status;
         }
         catch (SocketException fault)
         {

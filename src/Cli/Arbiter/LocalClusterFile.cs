@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 internal static class LocalClusterFile
 {
     /// <summary>Adds the <c>--config</c> option to a command, and an action that reads the file.</summary>
-    /// <param name="run">Gets the path of the file, and its content.</param>
+    /// <param name="run">Runs the command, given the path of the file and its parsed content.</param>
     public static Command Complete(Command command, Action<ParseResult, string, ClusterFile> run)
     {
         var config = new Option<string>("--config")

@@ -31,6 +31,7 @@ internal static class CancelCommand
         var text = string.Join("; ", decided.Objections.Select(each => each.Why));
         if (decided.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged or ChangeOutcome.Acceptable))
             throw new CommandFailure(ProcedureClient.ExitCodeOf(decided.Outcome), text);
+        // "Acceptable" is the outcome of a dry run that would have changed something.
         terminal.DryRun.Changes = decided.Outcome == ChangeOutcome.Acceptable;
         terminal.Output.WriteLine(text);
     }

@@ -4,7 +4,9 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf cluster rotate-key</c>: the counterpart of <c>pcs cluster authkey corosync</c>.</summary>
+/// <summary>
+/// <c>ocf cluster rotate-key</c>: replaces the cluster key on all nodes, like <c>pcs cluster authkey corosync</c>.
+/// </summary>
 internal static class RotateKeyCommand
 {
     public static Command Create(Terminal terminal)
@@ -33,14 +35,15 @@ internal static class RotateKeyCommand
         RunningCluster cluster, string? given, bool isForced, bool isDryRun, Terminal terminal)
     {
         var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration");
+        // A cluster file names a previous key only while a rotation is unfinished, in which case this resumes it.
         var old = file.FormerKeyFile == "" ? file.KeyFile : file.FormerKeyFile;
         if (old != file.KeyFile && !isDryRun)
             terminal.Output.WriteLine($"going on with the rotation from {old} to {file.KeyFile}");
         var goal = new ProcedureGoal(ProcedureKind.RotateKey, OldKey: old, NewKey: given ?? "");
         var decided = await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun);
         foreach (var each in decided.Objections) terminal.Error.WriteLine($"warning: {each.Why}");
-        var nodes = string.Join(
-            ", ", from each in (await cluster.StatusAsync()).Nodes where each.IsMember select each.Name);
+        var status = await cluster.StatusAsync();
+        var nodes = string.Join(", ", from each in status.Nodes where each.IsMember select each.Name);
         if (isDryRun)
         {
             PrintDryRun(file, given, nodes, terminal);
@@ -58,7 +61,8 @@ internal static class RotateKeyCommand
         if (old == "" && given != file.KeyFile)
         {
             if (given is null) steps.Add($"store a new key on {nodes}");
-            steps.Add($"accept {given ?? "it"} beside {old = file.KeyFile}");
+            old = file.KeyFile;
+            steps.Add($"accept {given ?? "it"} beside {old}");
         }
 
         if (old != "") steps.Add($"drop and delete {old}, once all nodes and arbiters have the new key");

@@ -35,7 +35,7 @@ internal static class SimulatedRun
 
     public static string Hash(ulong hash) => hash.ToString("x16");
 
-    /// <summary>Returns whether the claim is a liveness failure, or is among those that left the run undecided.</summary>
+    /// <summary>Returns whether the claim is a liveness failure, or is one that left the run undecided.</summary>
     private static bool IsAwaited(ClaimOutcome claim, RunResult run)
     {
         if (claim.Verdict == Verdict.Failed) return claim.Failure == FailureKind.Liveness;

@@ -12,8 +12,8 @@ internal static class ResultsFolder
 {
     /// <summary>A file that every run writes. The run that creates it first owns the folder.</summary>
     private const string FirstFile = "results.json";
-    private const int MaxFolderNameLength = 100;
 
+    private const int MaxFolderNameLength = 100;
 
     private static readonly ResultFile[] OfBothWorlds =
     [

@@ -55,6 +55,7 @@ internal static class CrashTestCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
+            // The crash matrix starts this command with the hidden option as the client that is to be killed.
             if (parsed.GetValue(victim) is [_, ..] words)
             {
                 await CrashProgram.DieAsync(words, stop);
@@ -62,10 +63,11 @@ internal static class CrashTestCommand
             }
 
             var first = parsed.GetValue(seed)?.All().First();
-            if (!parsed.GetValue(real)) return Run(parsed.GetValue(every) ?? DefaultSteps, first ?? 1, terminal, stop);
-            return first is null
-                ? await CrashMatrix.RunAsync(parsed.GetValue(every) ?? 1, terminal.Output, stop)
-                : throw new CommandFailure(ExitCode.Usage, "real processes follow no seed: leave out --seed or --real");
+            if (!parsed.GetValue(real))
+                return Run(parsed.GetValue(every) ?? DefaultSteps, first ?? 1, terminal, stop);
+            if (first is not null)
+                throw new CommandFailure(ExitCode.Usage, "real processes follow no seed: leave out --seed or --real");
+            return await CrashMatrix.RunAsync(parsed.GetValue(every) ?? 1, terminal.Output, stop);
         });
         return command;
     }
@@ -80,6 +82,7 @@ internal static class CrashTestCommand
             for (var step = (long)every; ; step += every, steps++)
             {
                 stop.ThrowIfCancellationRequested();
+                // Move on to the next node once a crash comes after the workload, or the step yields no crash at all.
                 var isLate = true;
                 foreach (var (crash, run) in CrashStates.Of(
                     scenario, seed, RunOptions.Default, new CrashPoint(node, step, PowerToo: true)))

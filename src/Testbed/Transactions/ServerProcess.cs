@@ -13,11 +13,12 @@ internal sealed class ServerProcess(string log, string[] command) : IDisposable
 
     public TimeSpan ProcessorTime => _process is { HasExited: false } ? _process.TotalProcessorTime : TimeSpan.Zero;
 
-    /// <summary>Starts the process, unless it runs.</summary>
+    /// <summary>Starts the process, unless it is already running.</summary>
     public void Start()
     {
         if (_process is { HasExited: false }) return;
         _process?.Dispose();
+        // The shell appends all output to the log ($0), and replaces itself with the command ($@).
         _process = Process.Start(new ProcessStartInfo(
             "/bin/sh", ["-c", "exec \"$@\" >> \"$0\" 2>&1", log, .. command]) { WorkingDirectory = "/" });
     }

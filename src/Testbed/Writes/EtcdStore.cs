@@ -34,7 +34,7 @@ internal sealed class EtcdStore : MeasuredStore
         var put = new Uri($"{Url(number, ClientPort)}/etcdserverpb.KV/Put");
         return async (key, value, stop) =>
         {
-            // A frame of gRPC: not compressed, four bytes of length, and the PutRequest.
+            // A gRPC frame: one byte for "not compressed", four bytes of length, and the PutRequest.
             byte[] request = [.. Field(number: 1, key), .. Field(number: 2, value)];
             using var content = new ByteArrayContent([0, 0, 0, 0, (byte)request.Length, .. request]);
             content.Headers.TryAddWithoutValidation("content-type", "application/grpc");
@@ -52,7 +52,10 @@ internal sealed class EtcdStore : MeasuredStore
 
     private static string Url(int member, int port) => $"http://{AddressOf(member)}:{port}";
 
-    /// <summary>A field of Protocol Buffers with fewer than 128 ASCII characters.</summary>
+    /// <summary>
+    /// Encodes a Protocol Buffers string field (wire type 2). The text must have fewer than 128 ASCII characters, so
+    /// that its length fits in one byte.
+    /// </summary>
     private static byte[] Field(int number, string text) =>
         [(byte)(number << 3 | 2), (byte)text.Length, .. Encoding.ASCII.GetBytes(text)];
 }

@@ -3,7 +3,7 @@ namespace Ocf.Cli;
 /// <summary>Writes one value as one client, and completes when the value is durable on a majority.</summary>
 internal delegate Task StoreWriter(string key, string value, CancellationToken stop);
 
-/// <summary>A replicated store of three processes on this machine.</summary>
+/// <summary>A replicated store that <c>ocf real writes</c> measures. It runs as three local processes.</summary>
 internal abstract class MeasuredStore(string name) : IDisposable
 {
     public const int Members = 3;
@@ -17,7 +17,7 @@ internal abstract class MeasuredStore(string name) : IDisposable
 
     public string LogTail => string.Join('\n', _servers.Select(server => server.LogTail));
 
-    /// <summary>Client <paramref name="number"/> uses the member with that number modulo three.</summary>
+    /// <summary>Connects the client with the given number to the member with that number modulo three.</summary>
     public abstract StoreWriter Connect(int number);
 
     public virtual void Dispose()

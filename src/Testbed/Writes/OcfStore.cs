@@ -4,7 +4,10 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>The replicated state of three aged nodes. Each client has a connection of its own.</summary>
+/// <summary>
+/// Ocf's replicated state as a store to measure. Its three nodes start from an aged state, in which every bounded
+/// history is full. Each client has its own connection.
+/// </summary>
 internal sealed class OcfStore : MeasuredStore
 {
     private const int Port = 21405;
@@ -22,7 +25,7 @@ internal sealed class OcfStore : MeasuredStore
             """);
         AgedState.Restore(
             At("n0.yaml"), Enumerable.Range(0, Members).Select(i => ($"n{i}", At($"n{i}.yaml"), At($"d{i}"))));
-        // The collector is set as by './ocf node run'.
+        // Use the same size of GC generation 0 as './ocf node run' does.
         for (var i = 0; i < Members; i++)
             Start(
                 "env", "DOTNET_GCgen0size=1000000", InstalledPrograms.Node, "node", "run", "--config",

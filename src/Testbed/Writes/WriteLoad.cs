@@ -27,9 +27,10 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
     private TimeSpan _serverTime;
     private TimeSpan _clientTime;
 
-    /// <summary>Writes a second in the median round.</summary>
+    /// <summary>The writes per second in the median round.</summary>
     public long Rate => LimitJudge.Percentile([.. _rates.Order()], percentile: 50);
 
+    /// <summary>Formats the results as a row of the table that starts with <see cref="Header"/>.</summary>
     public string Row()
     {
         long[] sorted = [.. _latencies.Order()];
@@ -39,10 +40,11 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
             + $"| {_clientTime.TotalMicroseconds / sorted.Length:F0} us |";
     }
 
-    /// <summary>Waits until the store takes writes, and runs a round that does not count.</summary>
+    /// <summary>Waits until the store accepts writes, and runs a round that is not measured.</summary>
     public async Task WarmUpAsync(TimeSpan span, CancellationToken stop)
     {
-        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(Pause, CancellationToken.None))
+        var clock = Stopwatch.StartNew();
+        while (true)
         {
             try
             {
@@ -51,8 +53,10 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
             }
             catch (CommandFailure) when (clock.Elapsed < StartTimeout && !stop.IsCancellationRequested)
             {
-                // A member does not listen yet, or has no leader.
+                // A member is not listening yet, or has no leader.
             }
+
+            await Task.Delay(Pause, CancellationToken.None);
         }
 
         await RunAsync(span, stop);
@@ -95,6 +99,7 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
         {
             var began = clock.Elapsed;
             var count = latencies.Count;
+            // The value is the count, padded with spaces to ValueBytes.
             await _writers[client]($"bench/{client}/{count % KeysOfClient}", $"{count,ValueBytes}", stop);
             latencies.Add((clock.Elapsed - began).Ticks);
         }

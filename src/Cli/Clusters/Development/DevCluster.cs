@@ -15,6 +15,7 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
 
     private readonly List<(ChildProcess Process, Stream Input)> _processes = [];
 
+    /// <summary>The symbolic link through which clients reach the socket of a running node.</summary>
     private string Link => Client.NodeSocket.LinkIn(folder);
 
     /// <summary>
@@ -34,10 +35,16 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
             foreach (var machine in _machines) Start(machine);
             while (!await IsFormedAsync(end.Token)) await PauseAsync(end.Token);
             Relink();
-            for (var clock = Stopwatch.StartNew(); _machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout;)
-                await PauseAsync(end.Token);
+            var clock = Stopwatch.StartNew();
+            while (_machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout) await PauseAsync(end.Token);
             Greet(firstPort);
-            for (; ; Relink()) await PauseAsync(end.Token);
+
+            // Only cancellation or the death of a machine's process ends this loop.
+            while (true)
+            {
+                await PauseAsync(end.Token);
+                Relink();
+            }
         }
         catch (OperationCanceledException)
         {
@@ -45,12 +52,14 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
         }
         finally
         {
+            // A machine's process shuts down when its standard input is closed.
             foreach (var (_, input) in _processes) await input.DisposeAsync();
             foreach (var (process, _) in _processes) await process.WaitAsync(CancellationToken.None);
             File.Delete(Link);
         }
     }
 
+    /// <summary>Recreates the cluster's folder with a key, the fence agent and each machine's cluster file.</summary>
     private void Create(int firstPort, int tokenSeconds)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
@@ -65,7 +74,9 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
             script?.CopyTo(file);
         File.SetUnixFileMode(agent, OwnerOnly);
         var nodes = _machines.Select((each, i) => $"  {each.Name}: {{address: 127.0.0.1, port: {firstPort + i}}}");
-        var (quorum, delay) = count == 2 ? ("\nquorum: {two-node: true}", ", delay: {n2: 2s}") : ("", "");
+        // Two nodes need two-node quorum, and a fencing delay so that they do not power each other off at once.
+        var quorum = count == 2 ? "\nquorum: {two-node: true}" : "";
+        var delay = count == 2 ? ", delay: {n2: 2s}" : "";
         var text = $$"""
             name: dev
             key-file: ../cluster.key
@@ -81,7 +92,7 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
         {
             Directory.CreateDirectory(machine.At(""));
             File.WriteAllText(machine.Config, text);
-            File.WriteAllText(machine.At("on"), "");
+            File.WriteAllText(machine.At("on"), ""); // Requests power-on.
         }
     }
 
@@ -106,16 +117,20 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
         _processes.Add((ChildProcess.WithInput(Launch.Of(command), out var input), input));
     }
 
+    /// <summary>Waits for one poll interval, and fails if a machine's process has exited.</summary>
     private async Task PauseAsync(CancellationToken stop)
     {
         await Task.Delay(MachineFolder.PollInterval, stop);
-        if (_processes.FindIndex(each => each.Process.HasExited) is >= 0 and var lost)
+        var lost = _processes.FindIndex(each => each.Process.HasExited);
+        if (lost >= 0)
             throw new CommandFailure(ExitCode.Unavailable, $"the process of machine {_machines[lost].Name} has ended");
     }
 
     private async Task<bool> IsFormedAsync(CancellationToken stop)
     {
-        if (Array.Find(_machines, each => !File.Exists(each.At("on")) && !File.Exists(each.ProcessId)) is { } failed)
+        // A machine has failed if it has handled its power-on request, but its node is not running.
+        var failed = Array.Find(_machines, each => !File.Exists(each.At("on")) && !File.Exists(each.ProcessId));
+        if (failed is not null)
         {
             var why = File.ReadLines(failed.Log).LastOrDefault("");
             var remedy = why.Contains("cannot listen") ? "\nChoose other ports with --port." : "";
@@ -124,9 +139,9 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
 
         try
         {
-            return File.Exists(_machines[^1].Socket)
-                && await LocalNode.StatusAsync(_machines[^1].Socket, stop) is { IsQuorate: true, IsComplete: true } all
-                && all.Nodes.All(node => node.IsMember);
+            if (!File.Exists(_machines[^1].Socket)) return false;
+            var all = await LocalNode.StatusAsync(_machines[^1].Socket, stop);
+            return all is { IsQuorate: true, IsComplete: true } && all.Nodes.All(node => node.IsMember);
         }
         catch (CommandFailure)
         {

@@ -36,6 +36,8 @@ internal static class DevCommand
                 if (parsed.GetValue(machine) is not { } name)
                     return await new DevCluster(Folder, parsed.GetValue(nodes), !parsed.GetValue(noMonitor), terminal)
                         .RunAsync(parsed.GetValue(port), parsed.GetValue(token));
+
+                // The hidden option makes this process one machine of a cluster that its parent runs.
                 using var running = DevCluster.Share(Folder);
                 return new DevMachine(new MachineFolder(Folder, name), !parsed.GetValue(noMonitor), terminal).Run();
             }

@@ -24,6 +24,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         var interval = (int)MachineFolder.PollInterval.TotalMilliseconds;
         try
         {
+            // The poll of standard input (descriptor 0) both paces the loop and detects the end of the input.
             while (!end.Token.IsCancellationRequested
                 && Libc.Poll([new() { Wanted = Libc.Readable }], count: 1, interval) <= 0)
             {
@@ -34,8 +35,12 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
 
             // Stop the node gracefully, because only a resource's agent can undo side effects such as a mount.
             if (_node != 0) Libc.Signal(_node, Libc.Terminate);
-            for (var clock = Stopwatch.StartNew(); _node != 0 && clock.Elapsed < StopTimeout; Reap())
+            var clock = Stopwatch.StartNew();
+            while (_node != 0 && clock.Elapsed < StopTimeout)
+            {
                 Thread.Sleep(interval);
+                Reap();
+            }
         }
         finally
         {
@@ -45,6 +50,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         return ExitCode.Success;
     }
 
+    /// <summary>Carries out a power request if its file exists, and deletes the file to acknowledge it.</summary>
     private void Serve(string request, Action serve)
     {
         if (!File.Exists(folder.At(request))) return;
@@ -72,10 +78,12 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
                 "--state-dir", folder.At("monitor"), "--listen", folder.MonitorAddress ?? "127.0.0.1:0");
     }
 
+    /// <summary>Starts <c>ocf</c> with its output appended to a log, and stores and returns its process id.</summary>
     private static int Start(string log, string idFile, params string[] command)
     {
         string[] arguments = ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. ProcessImage.Program, .. command];
         var started = Spawn.Detached(Launch.Of(["/bin/sh", .. arguments]), 0, 1, 2);
+        // A negative result is the negated error number.
         if (started < 0)
             throw new CommandFailure(ExitCode.Unavailable, $"/bin/sh: {Marshal.GetPInvokeErrorMessage(-started)}");
         File.WriteAllText(idFile, $"{started}\n");
@@ -91,32 +99,40 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         // Kill the monitor first, because a machine without power could not report that its node has ended.
         if (_monitor != 0) Libc.Signal(_monitor, Libc.Kill);
         if (_node != 0) Libc.Signal(_node, Libc.Kill);
-        for (_node = 0; Reap(); Thread.Sleep(1))
+        _node = 0;
+
+        // The children of a killed process become children of this one, so repeat until none is left.
+        while (Reap())
+        {
             foreach (var process in Directory.EnumerateDirectories("/proc"))
                 if (int.TryParse(Path.GetFileName(process), out var id) && IsChild(process))
                     Libc.Signal(id, Libc.Kill);
+            Thread.Sleep(1);
+        }
+
         if (!Directory.Exists(folder.Run)) return;
         ForgetNode();
         // Forget the boot id. The kernel's does not change, so the node would mistake the power cycle for a process
         // restart.
-        if (folder.At("data/agents/boot") is var boot && File.Exists(boot)) File.Delete(boot);
+        var boot = folder.At("data/agents/boot");
+        if (File.Exists(boot)) File.Delete(boot);
         File.Delete(BootNotesFile.PathOf(folder.Socket));
         Directory.Delete(folder.Run, recursive: true);
     }
 
-    /// <returns>Whether a child is left.</returns>
+    /// <summary>Reaps all children that have exited, and returns whether any child is still running.</summary>
     private bool Reap()
     {
-        int ended;
-        while ((ended = Libc.Wait(process: -1, out var status, Libc.WaitNoHang)) > 0)
+        while (true)
         {
+            // The result is a process id, 0 if all children are still running, or negative if there are none.
+            var ended = Libc.Wait(process: -1, out var status, Libc.WaitNoHang);
+            if (ended <= 0) return ended == 0;
             if (ended == _monitor) ForgetMonitor();
             if (ended != _node) continue;
             ForgetNode();
             terminal.Error.WriteLine($"{folder.Name}: the node has {(status == 0 ? "stopped" : "died")}");
         }
-
-        return ended == 0;
     }
 
     private void ForgetMonitor()
@@ -136,8 +152,9 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     {
         try
         {
-            return File.ReadAllText($"{process}/stat").Split(')')[^1].Split(' ') is [_, _, var parent, ..]
-                && parent == $"{Environment.ProcessId}";
+            // The format is "pid (name) state ppid ...", and the name may contain spaces and parentheses.
+            var fields = File.ReadAllText($"{process}/stat").Split(')')[^1].Split(' ');
+            return fields is [_, _, var parent, ..] && parent == $"{Environment.ProcessId}";
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -12,23 +12,32 @@ internal sealed record MachineFolder(string Cluster, string Name)
 
     public string Log => At("log");
 
-    /// <summary>Exists while the machine has power, like <c>/run</c>.</summary>
+    /// <summary>The folder for volatile files, like <c>/run</c>. It exists while the machine has power.</summary>
     public string Run => At("run");
 
     public string Socket => Path.Combine(Cluster, $"{Name}.sock");
 
-    /// <summary>Exists while the node runs.</summary>
+    /// <summary>The node's pid file, which exists while the node runs.</summary>
     public string ProcessId => At("pid");
 
     public string MonitorLog => At("monitor.log");
 
-    /// <summary>Exists while the monitor runs.</summary>
+    /// <summary>The monitor's pid file, which exists while the monitor runs.</summary>
     public string MonitorProcessId => At("monitor.pid");
 
-    /// <summary>Null until the monitor has listened for the first time.</summary>
-    public string? MonitorAddress => !File.Exists(MonitorLog) ? null : File.ReadLines(MonitorLog)
-        .Select(line => line.Split('/') is ["listening on http:", "", var address, ""] ? address : null)
-        .FirstOrDefault(address => address is not null);
+    /// <summary>The address that the monitor logged when it first started listening, or null if it has not.</summary>
+    public string? MonitorAddress
+    {
+        get
+        {
+            if (!File.Exists(MonitorLog)) return null;
+            // Look for the line "listening on http://ADDRESS/".
+            foreach (var line in File.ReadLines(MonitorLog))
+                if (line.Split('/') is ["listening on http:", "", var address, ""])
+                    return address;
+            return null;
+        }
+    }
 
     public string At(string file) => Path.Combine(Cluster, Name, file);
 

@@ -48,6 +48,7 @@ internal static class BackupCommand
         await cluster.State.GetAsync(Groups.ClusterEntry.Prefix, stop);
     }
 
+    /// <summary>Fetches the backup part by part. The node returns 0 as the next position after the last part.</summary>
     private static async Task<BackupFile> FetchAsync(Cluster cluster, CancellationToken stop)
     {
         var running = await cluster.Configuration.GetAsync(stop);
@@ -61,8 +62,8 @@ internal static class BackupCommand
         }
         while (next != 0);
 
-        return parts[0].Head.Revision == running.Revision
-            ? new BackupFile(running.File, parts)
-            : throw new RequestRefusedException("the configuration has changed during the backup; try again");
+        if (parts[0].Head.Revision != running.Revision)
+            throw new RequestRefusedException("the configuration has changed during the backup; try again");
+        return new BackupFile(running.File, parts);
     }
 }

@@ -42,22 +42,26 @@ internal static class RecoverCommand
     private static async Task RecoverAsync(
         Cluster node, string? confirmed, ulong afterEpoch, TextWriter output, CancellationToken stop)
     {
-        var plan = (await node.CallAsync<RecoveryPlan>(
-            new RecoverCluster(Lost: default, File: default, By: ""), stop)).Parts[0];
+        // A request without lost nodes only asks for the plan.
+        var planRequest = new RecoverCluster(Lost: default, File: default, By: "");
+        var plan = (await node.CallAsync<RecoveryPlan>(planRequest, stop)).Parts[0];
         if (plan.Refusal != "") throw new RequestRefusedException(plan.Refusal);
         var running = await node.Configuration.GetAsync(stop);
         var cluster = ConfigurationApplier.Read(running.File, "the running configuration").Cluster;
         var lost = plan.Lost.Select(cluster.NameOf);
         Describe(plan, cluster, running.Revision, output);
-        if (confirmed?.Split(',', StringSplitOptions.TrimEntries).ToHashSet().SetEquals(lost) != true)
+        var confirmedNames = confirmed?.Split(',', StringSplitOptions.TrimEntries).ToHashSet();
+        if (confirmedNames is null || !confirmedNames.SetEquals(lost))
             throw new RequestRefusedException(
                 "nothing was changed: make sure that all lost nodes are off, then run: "
                 + $"ocf cluster recover --lost {string.Join(',', lost)}");
 
-        var file = EditCommand.Change(new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0"), running.File);
+        var removeVotes = new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0");
+        var file = EditCommand.Change(removeVotes, running.File);
         var request = new RecoverCluster(
             plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}", afterEpoch);
-        if ((await node.TryCallAsync<RecoveryPlan>(request, stop))?.Parts is [{ Refusal: not "" and var why }])
+        var response = await node.TryCallAsync<RecoveryPlan>(request, stop);
+        if (response?.Parts is [{ Refusal: not "" and var why }])
             throw new RequestRefusedException(why);
         await node.Configuration.WaitForAsync(plan.Revision, Groups.ChangeState.MaxPatience, stop);
 

@@ -4,7 +4,7 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf cluster restore</c>: makes the cluster file and the store of one node from a backup.</summary>
+/// <summary><c>ocf cluster restore</c>: recreates the cluster file and the store of one node from a backup.</summary>
 internal static class RestoreCommand
 {
     public static Command Create(Terminal terminal)

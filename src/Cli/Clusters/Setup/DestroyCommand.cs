@@ -50,6 +50,7 @@ internal static class DestroyCommand
         });
     }
 
+    /// <summary>Refuses to delete a data directory that has content, unless it is marked as this node's.</summary>
     private static void CheckOwner(string data, string node)
     {
         if (!Directory.Exists(data) || Directory.GetFileSystemEntries(data).All(each => each.EndsWith("/lock"))) return;
@@ -82,8 +83,9 @@ internal static class DestroyCommand
         if ((status.Details.Cluster, status.Details.Node) != (cluster, node.Name))
             throw Refusal($"{socket} is node {status.Details.Node} of cluster {status.Details.Cluster}");
         var inMaintenance = status.Nodes.Any(each => each.Name == node.Name && each.IsInMaintenance);
-        if (status.Resources.FirstOrDefault(each =>
-            each.RunsOn.Contains(node.Name) && (inMaintenance || !each.IsManaged)) is { } left)
+        var left = status.Resources.FirstOrDefault(each =>
+            each.RunsOn.Contains(node.Name) && (inMaintenance || !each.IsManaged));
+        if (left is not null)
             throw Refusal($"{left.Id} is unmanaged or in maintenance and would run on; end that first");
         var leave = new ClusterCommand(OperatorAction.Leave) { Timeout = timeout, Force = true };
         await ChangeCommand.SendAsync(leave, socket, isDryRun: false, terminal, CancellationToken.None);
@@ -107,13 +109,16 @@ internal static class DestroyCommand
     /// </summary>
     private static async Task DeleteDataAsync(string data)
     {
+        var retryDelay = TimeSpan.FromMilliseconds(100);
         for (var tries = 300; ; tries--)
         {
             try
             {
                 using var locked = new DataDirectory(data);
-                // The directory itself stays: it may be a mount point or a link.
-                foreach (var entry in new DirectoryInfo(data).GetFileSystemInfos().OrderBy(one => one.Name == "agents"))
+                // The directory itself stays: it may be a mount point or a link. The folder "agents" is deleted last,
+                // because it names the owner, which a repeated command checks.
+                var entries = new DirectoryInfo(data).GetFileSystemInfos().OrderBy(one => one.Name == "agents");
+                foreach (var entry in entries)
                     if (entry is DirectoryInfo folder) folder.Delete(recursive: true);
                     else entry.Delete();
                 DurableFile.SyncEntry(Path.Combine(data, "lock"));
@@ -121,7 +126,7 @@ internal static class DestroyCommand
             }
             catch (ConfigurationFault) when (tries > 0)
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(100));
+                await Task.Delay(retryDelay);
             }
         }
     }

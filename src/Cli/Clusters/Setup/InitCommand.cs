@@ -55,7 +55,7 @@ internal static class InitCommand
         var networks = nodes[0].Addresses.Select((_, index) => $"link{index}").ToList();
         var file = new MappingBuilder().Add("name", name).Add("key-file", "cluster.key")
             .Add("networks", networks.Count > 1 ? MappingBuilder.Words(networks) : null).Mapping;
-        // With explicit numbers, the removal of a node renumbers no other.
+        // Give each node an explicit number, so that removing one later does not renumber the others.
         foreach (var (number, node) in nodes.Index())
             if (new AddNode(node, number).Change(ref file) is { } fault)
                 throw new CommandFailure(ExitCode.Usage, fault.Text);
