@@ -17,7 +17,7 @@ public sealed class Cluster : ICluster, INodeLink
     public Cluster(string? socket = null) => Options = new ClusterOptions { Socket = socket };
 
     /// <summary>Creates a client with the given options. It connects on the first call.</summary>
-    [OverloadResolutionPriority(-1)] // A null argument stays a socket.
+    [OverloadResolutionPriority(-1)] // Makes 'new Cluster(null)' choose the constructor above.
     public Cluster(ClusterOptions options) => Options = options ?? throw new ArgumentNullException(nameof(options));
 
     /// <summary>The socket and timeouts of this client.</summary>
@@ -56,7 +56,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <inheritdoc cref="INodeLink.Time"/>
     internal TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
-    /// <summary>Decodes the answers; null for those of all components.</summary>
+    /// <summary>Decodes the node's answers. Null means the codec that knows the messages of all components.</summary>
     internal Ocf.Hosting.Codec? Codec { get; init; }
 
     /// <summary>Opens each connection.</summary>
@@ -123,7 +123,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="group">
     /// The group's name. The group exists from its first member's join until its last member leaves.
     /// </param>
-    /// <param name="text">What the others are told about this member, such as where it can be reached.</param>
+    /// <param name="text">What the other members can read about this one, such as where it can be reached.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Group> JoinAsync(string group, string text = "", CancellationToken cancellation = default) =>
         JoinAsync(group, new GroupOptions { Text = text }, cancellation);
@@ -152,7 +152,7 @@ public sealed class Cluster : ICluster, INodeLink
 
     /// <summary>Joins a voting group (paper 4.3.4), whose clients decide on proposals together.</summary>
     /// <param name="group">Its name, at most 128 bytes.</param>
-    /// <param name="text">What the others are told about this program, at most 256 bytes.</param>
+    /// <param name="text">What the other members can read about this client, at most 256 bytes.</param>
     /// <param name="weight">
     /// The weight of this client's vote. With zero it only proposes, and receives the results.
     /// </param>
@@ -189,14 +189,20 @@ public sealed class Cluster : ICluster, INodeLink
     public Task<IReadOnlyList<GroupMember>> ListMembersAsync(string group, CancellationToken cancellation = default) =>
         GroupListing.MembersAsync(this, group, cancellation);
 
-    /// <summary>Which resources run where. A member that does not answer delays this by a token at most.</summary>
+    /// <summary>
+    /// Returns which resources run where. A member that does not answer delays this by at most one token timeout.
+    /// </summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation = default) =>
         GetStatusAsync(TimeSpan.Zero, explain: null, cancellation);
 
-    /// <summary>The status, as <c>ocf status</c> and <c>ocf why</c> ask for it.</summary>
-    /// <param name="timeout">How long the node waits for other members: at most a minute, and a token if zero.</param>
-    /// <param name="explain">A resource or group for <see cref="Resources.StatusDetails.Places"/>.</param>
+    /// <summary>Returns the status, with the options that <c>ocf status</c> and <c>ocf why</c> use.</summary>
+    /// <param name="timeout">
+    /// How long the node waits for other members, at most a minute. Zero means one token timeout.
+    /// </param>
+    /// <param name="explain">
+    /// A resource or group whose placement is to be explained in <see cref="Resources.StatusDetails.Places"/>, or null.
+    /// </param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<ClusterStatus> GetStatusAsync(
         TimeSpan timeout, string? explain, CancellationToken cancellation = default) =>
@@ -208,18 +214,21 @@ public sealed class Cluster : ICluster, INodeLink
     /// <exception cref="RequestRefusedException">The node runs an earlier release.</exception>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<IReadOnlyList<Resources.NodeSurvival>> GetSurvivalAsync(
-        TimeSpan timeout, CancellationToken cancellation = default) =>
-        (await this.CallAsync<Resources.SurvivalTold>(new Resources.GetSurvival(timeout), cancellation)
-            .ConfigureAwait(false)).Parts.Select(part => part.Survival).ToList();
+        TimeSpan timeout, CancellationToken cancellation = default)
+    {
+        var request = new Resources.GetSurvival(timeout);
+        var (parts, _) = await this.CallAsync<Resources.SurvivalTold>(request, cancellation).ConfigureAwait(false);
+        return parts.Select(part => part.Survival).ToList();
+    }
 
-    /// <summary>The membership now.</summary>
+    /// <summary>Returns the current membership.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public Task<Membership> GetMembershipAsync(CancellationToken cancellation = default) =>
         MembershipCalls.GetAsync(this, cancellation);
 
     /// <summary>
-    /// The membership now, and again with every change, until the caller stops. While no node answers it is
-    /// <see cref="Membership.Unknown"/>, without quorum: whatever needs the cluster must stop then.
+    /// Yields the current membership, and then each change, until the caller stops. While no node answers, the value is
+    /// <see cref="Membership.Unknown"/>, which has no quorum. Work that needs the cluster must stop then.
     /// </summary>
     public IAsyncEnumerable<Membership> WatchMembershipAsync(CancellationToken cancellation = default) =>
         MembershipCalls.WatchAsync(this, cancellation);
@@ -244,6 +253,7 @@ public sealed class Cluster : ICluster, INodeLink
             var lost = UntilAsync(isQuorate: false, ending.Token);
             var working = work(ending.Token);
             await Task.WhenAny(working, lost).ConfigureAwait(false);
+            // Work that ends only after the cancellation below was interrupted, and runs again when quorum returns.
             var isDone = working.IsCompleted;
             await ending.CancelAsync().ConfigureAwait(false);
             try

@@ -22,7 +22,10 @@ public sealed record ClusterCommand(OperatorAction Action, string? Resource = nu
     /// </summary>
     public bool Force { get; init; }
 
-    /// <summary>See <see cref="OrderGiven"/>.</summary>
+    /// <summary>
+    /// For a ban: whether the command fails as a move does, unless another node then runs the group. See
+    /// <see cref="OrderGiven"/>.
+    /// </summary>
     internal bool IsMove { get; init; }
 
     /// <summary>Returns the command as it is written on the command line, such as <c>move vip bob</c>.</summary>

@@ -13,16 +13,16 @@ internal static class AgentMetaData
             new XAttribute("name", name),
             new XElement("version", "1.1"),
             Texts(description),
-            new XElement("parameters", parameters.Select(DescribeParameter)),
-            new XElement("actions", actions.Select(action => DescribeAction(action, timeout))));
+            new XElement("parameters", parameters.Select(Of)),
+            new XElement("actions", actions.Select(action => BuildAction(action, timeout))));
 
-    private static XElement DescribeAction(string action, TimeSpan timeout) => new(
+    private static XElement BuildAction(string action, TimeSpan timeout) => new(
         "action",
         new XAttribute("name", action),
         new XAttribute("timeout", $"{(long)Math.Ceiling(timeout.TotalSeconds)}s"),
         action == "monitor" ? new XAttribute("interval", "10s") : null);
 
-    private static XElement DescribeParameter(ResourceParameter parameter) => new(
+    private static XElement Of(ResourceParameter parameter) => new(
         "parameter",
         new XAttribute("name", parameter.Name),
         new XAttribute("required", parameter.Default is null ? 1 : 0),

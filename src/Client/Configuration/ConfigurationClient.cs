@@ -22,7 +22,7 @@ public sealed class ConfigurationClient : IConfigurationClient
 
     internal ConfigurationClient(INodeLink link) => _link = link;
 
-    /// <summary>The file that the node on this machine runs. That needs no quorum.</summary>
+    /// <summary>Returns the cluster file that the node on this machine runs. This works without quorum.</summary>
     public Task<ConfigurationRevision> GetAsync(CancellationToken cancellation = default) =>
         ReadAsync(new GetConfiguration(AtLeast: 0, ReadTimeout), cancellation);
 
@@ -61,7 +61,8 @@ public sealed class ConfigurationClient : IConfigurationClient
     public async Task<ConfigurationRevision> WaitForAsync(
         ulong revision, TimeSpan timeout, CancellationToken cancellation = default)
     {
-        for (var began = ClientEnvironment.Timestamp; ;)
+        var began = ClientEnvironment.Timestamp;
+        while (true)
         {
             var rest = timeout - ClientEnvironment.Since(began);
             try
@@ -76,7 +77,7 @@ public sealed class ConfigurationClient : IConfigurationClient
         }
     }
 
-    /// <summary>The steps that the cluster would take with that file, given the answer to its dry run.</summary>
+    /// <summary>Returns the steps that the cluster would take with a file, given the answer to its dry run.</summary>
     /// <exception cref="OutcomeUnknownException">There is no quorum, or a member does not answer.</exception>
     public async Task<IReadOnlyList<PreviewStep>> PreviewAsync(
         ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation = default) =>
@@ -88,9 +89,11 @@ public sealed class ConfigurationClient : IConfigurationClient
     {
         var request = new PreviewChange(PayloadOf(file), dryRun.Reloadable);
         var timeout = TimeSpan.FromMinutes(1);
+        // The node plans from the reports that it gathered for its last status, so request a status first.
         await AskAsync<StatusTold>(new GetStatus(IsDetailed: false, PreviewRequest.Timeout), timeout, cancellation)
             .ConfigureAwait(false);
-        return await AskAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false) switch
+        var answers = await AskAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false);
+        return answers switch
         {
             [{ Outcome: OperatorOutcome.Done }, ..] parts =>
                 parts[0] with { Steps = [.. parts.SelectMany(part => part.Steps)] },
@@ -111,11 +114,14 @@ public sealed class ConfigurationClient : IConfigurationClient
             try
             {
                 var asked = request with { Timeout = rest, By = $"{Environment.UserName}@{Environment.MachineName}" };
-                if (await AskAsync<ChangeDecided>(asked, rest, cancellation).ConfigureAwait(false) is [var decided]
-                    && !(isRetry && decided.Outcome == ChangeOutcome.Unavailable))
-                    return isRetry && !request.IsDryRun && decided.Outcome == ChangeOutcome.Refused
-                        ? decided with { Outcome = ChangeOutcome.Unknown }
-                        : decided;
+                var answers = await AskAsync<ChangeDecided>(asked, rest, cancellation).ConfigureAwait(false);
+                // On a retry, keep trying for as long as the cluster reports that it is unavailable.
+                if (answers is [var decided] && !(isRetry && decided.Outcome == ChangeOutcome.Unavailable))
+                {
+                    // A refused retry does not show that the earlier attempt had no effect.
+                    var isInDoubt = isRetry && !request.IsDryRun && decided.Outcome == ChangeOutcome.Refused;
+                    return isInDoubt ? decided with { Outcome = ChangeOutcome.Unknown } : decided;
+                }
             }
             catch (NodeUnavailableException) when (isRetry)
             {
@@ -151,7 +157,7 @@ public sealed class ConfigurationClient : IConfigurationClient
         };
     }
 
-    /// <returns>All answers; none if the node ends or hangs before the last one.</returns>
+    /// <summary>Sends a request. Returns all answers, or none if the node ends or hangs before the last one.</summary>
     private async Task<IReadOnlyList<T>> AskAsync<T>(
         ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
         where T : ClientAnswer
@@ -162,7 +168,8 @@ public sealed class ConfigurationClient : IConfigurationClient
         limit.CancelAfter(timeout + Grace);
         try
         {
-            return (await _link.TryCallAsync<T>(request, limit.Token, timeout).ConfigureAwait(false))?.Parts ?? [];
+            var responses = await _link.TryCallAsync<T>(request, limit.Token, timeout).ConfigureAwait(false);
+            return responses?.Parts ?? [];
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -172,14 +179,14 @@ public sealed class ConfigurationClient : IConfigurationClient
 }
 
 /// <summary>The cluster file that a node runs.</summary>
-/// <param name="Revision">It grows with each change; zero before the first.</param>
+/// <param name="Revision">The number of the revision. It grows with each change, and is zero before the first.</param>
 /// <param name="File">The bytes of the file.</param>
 public sealed record ConfigurationRevision(ulong Revision, byte[] File)
 {
     /// <summary>Why the node does not run the revision that was waited for; null if it does.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>The machine cannot run that revision, for example for lack of a key.</summary>
+    /// <summary>Whether the machine cannot run the revision that was waited for, such as for lack of a key.</summary>
     public bool HasFailed { get; init; }
 }
 

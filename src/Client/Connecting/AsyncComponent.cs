@@ -12,6 +12,7 @@ namespace Ocf.Client;
 /// </remarks>
 public abstract class AsyncComponent : IComponent
 {
+    // The component whose Step is running on this thread, or null.
     [ThreadStatic] private static AsyncComponent? _stepping;
 
     private Effects? _effects;
@@ -21,7 +22,9 @@ public abstract class AsyncComponent : IComponent
     /// <summary>The time of this step, on the clock of the node.</summary>
     protected Instant Now { get; private set; }
 
-    /// <summary>Sends, writes and raises. What is sent after a write waits until that write is durable.</summary>
+    /// <summary>
+    /// Sends messages, writes records and raises events. A message sent after a write waits until the write is durable.
+    /// </summary>
     /// <exception cref="InvariantViolation">The caller runs outside a step of this component.</exception>
     protected Effects Effects => _stepping == this && _effects is { } effects ? effects : throw Escaped();
 
@@ -44,8 +47,10 @@ public abstract class AsyncComponent : IComponent
             SynchronizationContext.SetSynchronizationContext(context);
         }
 
-        if (_work is { IsCompleted: true }) _work.GetAwaiter().GetResult();
-        else if (_work is not null && _wait is null) throw Escaped();
+        if (_work is null) return;
+        // Rethrow the exception of work that has failed. Unfinished work must be waiting in ReceiveAsync.
+        if (_work.IsCompleted) _work.GetAwaiter().GetResult();
+        else if (_wait is null) throw Escaped();
     }
 
     /// <summary>The work of one incarnation of the node. A crash ends it at any await, and runs no finally.</summary>
@@ -59,8 +64,8 @@ public abstract class AsyncComponent : IComponent
     {
     }
 
-    /// <summary>Waits for the next input that is wanted.</summary>
-    /// <param name="isWanted">Is asked about each input.</param>
+    /// <summary>Waits for the next input that satisfies a predicate.</summary>
+    /// <param name="isWanted">Is called for each input, and returns true for the one that ends the wait.</param>
     /// <param name="timeout">On the clock of the node; null for none.</param>
     /// <returns>Null if the timeout has passed.</returns>
     /// <exception cref="InvariantViolation">The component waits already.</exception>
@@ -80,20 +85,30 @@ public abstract class AsyncComponent : IComponent
 
     private void Dispatch(in Input input)
     {
-        var isTimer = input.Event is WaitOver;
         if (input.Event is Started started)
         {
             _work = RunAsync(started);
         }
-        else if (_wait is { } wait && (isTimer ? ReferenceEquals(input.Event, wait.Over) : wait.IsWanted(input)))
+        else if (input.Event is WaitOver)
         {
-            _wait = null;
-            wait.Result.SetResult(isTimer ? null : input);
+            // Ignore the timer of a wait that has already ended.
+            if (_wait is { } expired && ReferenceEquals(input.Event, expired.Over)) CompleteWait(expired, result: null);
         }
-        else if (!isTimer)
+        else if (_wait is { } wait && wait.IsWanted(input))
+        {
+            CompleteWait(wait, input);
+        }
+        else
         {
             OnInput(input);
         }
+    }
+
+    /// <summary>Ends the wait. The work resumes inside this call, and may begin its next wait there.</summary>
+    private void CompleteWait(Wait wait, Input? result)
+    {
+        _wait = null;
+        wait.Result.SetResult(result);
     }
 
     private InvariantViolation Escaped() => new(

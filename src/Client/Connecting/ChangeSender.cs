@@ -8,7 +8,9 @@ namespace Ocf.Client;
 /// <summary>Makes the request of one attempt, which the node is to answer within the timeout.</summary>
 internal delegate ClientRequest ChangeRequest(SessionSequence? session, TimeSpan timeout);
 
-/// <summary>Which table of sessions recognises the retry of a change.</summary>
+/// <summary>
+/// Which table of client sessions recognises the retry of a change, so that the change is applied only once.
+/// </summary>
 internal enum SessionScope
 {
     Cluster,
@@ -37,6 +39,8 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
     private readonly ConcurrentStack<SessionSequence> _idle = new();
     private readonly IdleConnections _connections = new(link.Time);
 
+    /// <summary>Sends a change, and retries it until there is a result or the timeout expires.</summary>
+    /// <exception cref="NodeUnavailableException">No node answers, and no attempt can have taken effect.</exception>
     public async Task<StateResult> SendAsync(ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
     {
         var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
@@ -52,15 +56,17 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
                 try
                 {
                     missing = null;
-                    if (await AttemptAsync(retry, request, rest, limit.Token).ConfigureAwait(false) is { } result)
+                    var result = await AttemptAsync(retry, request, rest, limit.Token).ConfigureAwait(false);
+                    if (result is { } final)
                     {
                         if (retry.Idle is { } free) _idle.Push(free);
-                        return result;
+                        return final;
                     }
                 }
                 catch (NodeUnavailableException fault)
                 {
                     missing = fault;
+                    // If nothing can have taken effect, wait for a missing node no longer than a query would.
                     if (!retry.IsInDoubt && ClientEnvironment.Since(began) >= link.Node.QueryLimit) break;
                 }
 
@@ -76,9 +82,11 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
             cancellation.ThrowIfCancellationRequested();
         }
 
-        return missing is null || retry.IsInDoubt ? retry.AtTimeout : throw missing;
+        if (missing is not null && !retry.IsInDoubt) throw missing;
+        return retry.AtTimeout;
     }
 
+    /// <summary>Makes one attempt on a pooled or new connection. Returns null if the change must be retried.</summary>
     private async Task<StateResult?> AttemptAsync(
         ChangeRetry retry, ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -92,12 +100,14 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
         finally
         {
-            // Keep the connection if its session is idle, so that no call is open, and has been used more than once.
-            // Many clients make only one change.
-            if (retry.Idle is not { Sequence: > 1 } || !_connections.TryKeep(connection)) connection.Dispose();
+            // Pool the connection only if its session is idle, which means that no call is open, and has been used more
+            // than once, because many clients make only one change.
+            var isWorthPooling = retry.Idle is { Sequence: > 1 };
+            if (!isWorthPooling || !_connections.TryKeep(connection)) connection.Dispose();
         }
     }
 
+    /// <summary>Opens a session if the change needs one, then sends the change and reads its answer.</summary>
     private async Task<StateResult?> ExchangeAsync(
         Connection connection, ChangeRetry retry, ChangeRequest request, TimeSpan timeout,
         CancellationToken cancellation)

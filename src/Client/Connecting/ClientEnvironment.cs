@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Ocf.Client;
 
 /// <summary>
-/// All that the client takes from its process: time, randomness and its own name. The worker process of the simulator
-/// replaces them before it creates a client, so that a run depends on its seed alone.
+/// The client's only source of time, randomness and its own name. The worker process of the simulator replaces these
+/// before it creates a client, so that a run depends on its seed alone.
 /// </summary>
 internal static class ClientEnvironment
 {
@@ -24,6 +24,7 @@ internal static class ClientEnvironment
     /// <summary>Whether the client runs in the simulator, where it must neither start nor block a thread.</summary>
     public static bool IsSimulated => _simulatedRandom is not null;
 
+    /// <summary>Switches this process to the simulator's time and randomness.</summary>
     /// <param name="time">The clock of whichever application runs at the moment.</param>
     /// <param name="random">Gives the generator of that application.</param>
     /// <param name="fail">Gets an exception of that application which nothing else would notice.</param>
@@ -44,9 +45,10 @@ internal static class ClientEnvironment
         IsSimulated ? LinkInSimulation(cancellation) : CancellationTokenSource.CreateLinkedTokenSource(cancellation);
 
     /// <summary>
-    /// The client ignores an exception of a callback on its tokens. In the simulator it fails the test.
+    /// Observes the callbacks that a cancellation runs. A real client ignores their exceptions, but in the simulator
+    /// such an exception fails the test.
     /// </summary>
-    /// <param name="cancelling">The task of <c>CancelAsync</c>, which is also the result.</param>
+    /// <param name="cancelling">The task that <c>CancelAsync</c> returned. This method returns the same task.</param>
     public static Task WatchCallbacks(Task cancelling)
     {
         if (_simulatedFailure is { } fail) _ = ReportAsync(cancelling, fail);

@@ -30,9 +30,13 @@ public sealed record ClusterOptions
 
     /// <summary>
     /// How long calls that survive a restart of the node wait for it. From zero to an hour, or infinite. Null means
-    /// <see cref="RequestTimeout"/>, with one exception: acquisitions, elections, joins and watches wait without limit
-    /// if that option is not set either, or if the node is known to exist because it has answered or is installed here.
+    /// <see cref="RequestTimeout"/>, except as noted in the remarks.
     /// </summary>
+    /// <remarks>
+    /// If this is null, acquisitions, elections, joins and watches wait without limit in two cases: if
+    /// <see cref="RequestTimeout"/> is not set either, or if the node is known to exist because it has answered or is
+    /// installed here.
+    /// </remarks>
     public TimeSpan? ConnectTimeout { get; init => field = CheckedIfFinite(value, TimeSpan.Zero); }
 
     /// <summary>The timeout of a command such as standby. From 10 ms to an hour; a minute by default.</summary>

@@ -6,7 +6,7 @@ using Ocf.Plugins;
 
 namespace Ocf.Client;
 
-/// <summary>One connection to the node on this machine.</summary>
+/// <summary>One connection to the node on this machine. It encodes requests into frames, and decodes answers.</summary>
 internal sealed class Connection : IDisposable
 {
     /// <summary>The kernel's limit for the address of a Unix socket.</summary>
@@ -36,20 +36,27 @@ internal sealed class Connection : IDisposable
     /// <summary>The message for a call that has got no answer.</summary>
     public string WhyUnanswered => _isFrozen ? WhyFrozen(_path) : $"{_path}: the node ended before it answered";
 
-    /// <summary>Whether a read blocks the calling thread, so that it needs no thread of the runtime.</summary>
+    /// <summary>Whether a read blocks the calling thread while it waits, so that it needs no thread pool.</summary>
     public bool ReadsInPlace { get; set; }
 
-    /// <summary>Null before <see cref="LendReader"/>.</summary>
+    /// <summary>Lets a requesting thread take over the pending read. Null before <see cref="LendReader"/>.</summary>
     public ReaderLoan? Reader { get; private set; }
 
     /// <summary>The length in bytes of the last answer read.</summary>
     public int LastLength { get; private set; }
 
     /// <summary>Whether a complete answer is buffered, so that the next read needs no system call.</summary>
-    public bool HasAnswer => _end - _begin >= ClientFrames.HeaderLength
-        && ClientFrames.LengthOf(_bytes.AsSpan(_begin), _end - _begin - ClientFrames.HeaderLength) is not null;
+    public bool HasAnswer
+    {
+        get
+        {
+            var bytesAfterHeader = _end - _begin - ClientFrames.HeaderLength;
+            // The length is null if the frame is longer than the bytes that have arrived.
+            return bytesAfterHeader >= 0 && ClientFrames.LengthOf(_bytes.AsSpan(_begin), bytesAfterHeader) is not null;
+        }
+    }
 
-    /// <summary>Nothing waits to be read, not even the end of the connection.</summary>
+    /// <summary>Whether the connection is still open, and has nothing to be read.</summary>
     public bool IsQuiet => _begin == _end && !_transport.Poll(0);
 
     /// <inheritdoc cref="ITransport.Descriptor"/>
@@ -191,11 +198,19 @@ internal sealed class Connection : IDisposable
         cancellation.ThrowIfCancellationRequested();
         while (_end - _begin < length)
         {
+            // If the last read filled the buffer, more data may already be waiting.
             var mayHaveMore = _end == _bytes.Length;
+
+            // Move the unread bytes to the front, into a larger buffer if necessary.
+            var unread = _end - _begin;
             var target = length <= _bytes.Length ? _bytes : new byte[2 * length];
-            _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
-            (_bytes, _begin, _end) = (target, 0, _end - _begin);
+            _bytes.AsSpan(_begin, unread).CopyTo(target);
+            _bytes = target;
+            _begin = 0;
+            _end = unread;
+
             while (ReadsInPlace && !_transport.Poll(Timeout.Infinite)) cancellation.ThrowIfCancellationRequested();
+            // Wait through the loan, so that a requesting thread can take over, unless data is known to be there.
             if (Reader is not null && !(mayHaveMore && _transport.Poll(0)))
                 await Reader.WhenReadableAsync().WaitAsync(cancellation).ConfigureAwait(false);
             _end += await _transport.ReadAsync(_bytes.AsMemory(_end), cancellation).ConfigureAwait(false);

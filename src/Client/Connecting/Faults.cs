@@ -14,8 +14,9 @@ public sealed class OutcomeUnknownException(string message) : TimeoutException(m
 public sealed class RequestRefusedException(string message) : InvalidOperationException(message)
 {
     /// <summary>
-    /// Why a group, barrier or queue has refused it; else null. A message gets <c>TryAgain</c> from flow control,
-    /// <c>TooFewVoters</c> without quorum, and <c>NotAdmitted</c> where only members speak.
+    /// Why a group, barrier or queue has refused the request, or null for other refusals. For a message, the reason is
+    /// <c>TryAgain</c> under flow control, <c>TooFewVoters</c> without quorum, and <c>NotAdmitted</c> if only members
+    /// may send.
     /// </summary>
     public Groups.RefusalReason? Reason { get; init; }
 
@@ -41,8 +42,10 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
 /// <summary>Helpers for members that were added to a type after it was released.</summary>
 internal static class LaterMember
 {
+    /// <summary>The justification for suppressing the analyzer's warning about an added overload.</summary>
     public const string Overload = "By its lower priority, calls of the released overloads keep their meaning.";
 
+    /// <summary>The exception that a default interface method throws for an implementation that predates it.</summary>
     public static NotSupportedException MissingIn(object implementation, [CallerMemberName] string member = "") =>
         new($"{implementation.GetType().Name} does not implement this form of {member}");
 }

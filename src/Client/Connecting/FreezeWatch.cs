@@ -5,7 +5,10 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed class FreezeWatch : IDisposable
 {
-    /// <summary>Counting checks, not time, keeps a pause of this process from being blamed on the node.</summary>
+    /// <summary>
+    /// The number of checks per timeout. The node counts as frozen after this many silent checks in a row. Counting
+    /// checks instead of elapsed time keeps a pause of this process from being blamed on the node.
+    /// </summary>
     private const int Checks = 4;
 
     private readonly NodeProbe _probe;
@@ -18,7 +21,11 @@ internal sealed class FreezeWatch : IDisposable
 
     public FreezeWatch(NodeProbe probe, string path, TimeSpan timeout, Action onFrozen)
     {
-        (_probe, _path, _timeout, _onFrozen, _progress) = (probe, path, timeout, onFrozen, probe.Progress);
+        _probe = probe;
+        _path = path;
+        _timeout = timeout;
+        _onFrozen = onFrozen;
+        _progress = probe.Progress;
         var never = Timeout.InfiniteTimeSpan;
         _timer = ClientEnvironment.Time.CreateTimer(_ => Check(), null, never, never);
         if (timeout != never) _timer.Change(timeout / Checks, never);
@@ -40,6 +47,7 @@ internal sealed class FreezeWatch : IDisposable
             return;
         }
 
+        // The node may merely be idle, so give it something to answer.
         if (_silentChecks > 0) _probe.Begin(_path, _timeout);
         _timer.Change(_timeout / Checks, Timeout.InfiniteTimeSpan);
     }

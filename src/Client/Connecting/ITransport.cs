@@ -27,7 +27,9 @@ internal interface ITransport : IDisposable
     /// </summary>
     void MakeRoom(int bytes);
 
-    /// <summary>Blocks until bytes or the end can be read. False after the timeout, which may be infinite.</summary>
+    /// <summary>
+    /// Blocks until data or the end of the stream can be read. Returns false after the timeout, which may be infinite.
+    /// </summary>
     bool Poll(int microseconds);
 
     /// <summary>

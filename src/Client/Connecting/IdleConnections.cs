@@ -29,7 +29,7 @@ internal sealed class IdleConnections(TimeProvider time)
         return null;
     }
 
-    /// <returns>False if there is no room, and the caller is to close it.</returns>
+    /// <summary>Adds a connection to the pool. Returns false if the pool is full; the caller must close it.</summary>
     public bool TryKeep(Connection connection)
     {
         lock (_idle)

@@ -20,13 +20,18 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     public string Path { get; private set; } = ClientFrames.SocketFolder;
 
     /// <summary>How long a query waits for a missing node.</summary>
-    public TimeSpan QueryLimit => options.ConnectTimeout == Timeout.InfiniteTimeSpan
-        ? TimeSpan.MaxValue
-        : options.ConnectTimeout ?? options.RequestTimeout;
+    public TimeSpan QueryLimit
+    {
+        get
+        {
+            if (options.ConnectTimeout == Timeout.InfiniteTimeSpan) return TimeSpan.MaxValue;
+            return options.ConnectTimeout ?? options.RequestTimeout;
+        }
+    }
 
     /// <summary>
-    /// How long a call without its own timeout waits for a missing node. By default it may begin before the node
-    /// starts.
+    /// How long a call without its own timeout waits for a missing node. By default there is no limit, so that a client
+    /// may start before its node. See <see cref="ClusterOptions.ConnectTimeout"/>.
     /// </summary>
     public TimeSpan WaitLimit =>
         options.ConnectTimeout is null && (IsKnown || !options.HasRequestTimeout) ? TimeSpan.MaxValue : QueryLimit;
@@ -34,17 +39,20 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     /// <summary>
     /// Whether a node is known to run here or to be installed here, so that the socket path is not simply wrong.
     /// </summary>
-    public bool IsKnown => Answers > 0 || options.Socket is null && NodeSocket.IsOfInstalledNode;
+    public bool IsKnown => Answers > 0 || (options.Socket is null && NodeSocket.IsOfInstalledNode);
 
+    /// <summary>Returns the next delay of an exponential backoff.</summary>
     public static TimeSpan Longer(TimeSpan pause) => Min(Max(pause * 2, FirstPause), LongestPause);
 
     /// <summary>
     /// Returns how long a call waits for a missing node, given how long it is willing to wait for other clients.
     /// </summary>
-    public TimeSpan LimitOfTry(TimeSpan wait) =>
-        options.ConnectTimeout is not null ? QueryLimit
-        : IsKnown ? Max(wait, QueryLimit)
-        : Min(wait, QueryLimit);
+    public TimeSpan LimitOfTry(TimeSpan wait)
+    {
+        if (options.ConnectTimeout is not null) return QueryLimit;
+        // A known node is expected to come back. Otherwise the socket's path may be wrong, so fail sooner.
+        return IsKnown ? Max(wait, QueryLimit) : Min(wait, QueryLimit);
+    }
 
     /// <summary>Opens a connection for a query or command.</summary>
     public Task<Connection> OpenAsync(CancellationToken cancellation) =>
@@ -92,7 +100,8 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
 
     private async Task<Connection> ConnectAsync(TimeSpan timeout, CancellationToken cancellation)
     {
-        var path = Path = options.Socket ?? NodeSocket.Find();
+        var path = options.Socket ?? NodeSocket.Find();
+        Path = path;
         using var limit = ClientEnvironment.CreateLinkedSource(cancellation);
         limit.CancelAfter(timeout);
         try

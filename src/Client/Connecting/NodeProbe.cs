@@ -10,16 +10,21 @@ namespace Ocf.Client;
 internal sealed class NodeProbe(Dialer dial)
 {
     private long _answers;
+
+    // The number of probes that ended before their timeout, whether or not they were answered.
     private long _probes;
+
+    // The value of Progress when the node was last found frozen.
     private long _frozenAt = -1;
     private bool _isProbing;
 
-    /// <summary>Grows with each answer to a request.</summary>
+    /// <summary>The number of answers received from the node, over all connections.</summary>
     public long Answers => Volatile.Read(ref _answers);
 
     /// <summary>A counter that stops increasing while the node is frozen.</summary>
     public long Progress => Answers + Volatile.Read(ref _probes);
 
+    /// <summary>Whether the node was found frozen, and has shown no progress since.</summary>
     public bool IsFrozen => Volatile.Read(ref _frozenAt) == Progress;
 
     public void OnAnswer() => Interlocked.Increment(ref _answers);
@@ -29,7 +34,8 @@ internal sealed class NodeProbe(Dialer dial)
     /// <summary>Begins a probe, unless one is under way.</summary>
     public void Begin(string path, TimeSpan timeout)
     {
-        if (!Interlocked.Exchange(ref _isProbing, true)) _ = ProbeAsync(path, timeout);
+        var wasProbing = Interlocked.Exchange(ref _isProbing, true);
+        if (!wasProbing) _ = ProbeAsync(path, timeout);
     }
 
     private async Task ProbeAsync(string path, TimeSpan timeout)

@@ -10,10 +10,18 @@ internal static class NodeSocket
     public const string InstalledClusterFile = "/etc/ocf/cluster.yaml";
 
     /// <summary>Where <c>ocf cluster dev</c> keeps the cluster of this user; null without a home.</summary>
-    public static string? DevelopmentFolder =>
-        Environment.GetEnvironmentVariable("XDG_STATE_HOME") is ['/', ..] state ? Path.Combine(state, "ocf", "dev")
-        : Environment.GetEnvironmentVariable("HOME") is ['/', ..] home ? Path.Combine(home, ".local/state/ocf/dev")
-        : null;
+    public static string? DevelopmentFolder
+    {
+        get
+        {
+            // A variable counts only if it holds an absolute path.
+            if (Environment.GetEnvironmentVariable("XDG_STATE_HOME") is ['/', ..] state)
+                return Path.Combine(state, "ocf", "dev");
+            if (Environment.GetEnvironmentVariable("HOME") is ['/', ..] home)
+                return Path.Combine(home, ".local/state/ocf/dev");
+            return null;
+        }
+    }
 
     /// <summary>
     /// Whether the default socket belongs to a node that is configured on this machine, running or not.
@@ -21,7 +29,7 @@ internal static class NodeSocket
     public static bool IsOfInstalledNode =>
         string.IsNullOrEmpty(Environment.GetEnvironmentVariable("OCF_SOCKET")) && File.Exists(InstalledClusterFile);
 
-    /// <summary>A link to the socket of one running node.</summary>
+    /// <summary>Returns the path of the link that points to a running node of a development cluster.</summary>
     public static string LinkIn(string developmentFolder) => Path.Combine(developmentFolder, "node.sock");
 
     /// <summary>
@@ -29,12 +37,18 @@ internal static class NodeSocket
     /// a machine with a configured node, because while that node is down its clients would get their locks from another
     /// cluster.
     /// </summary>
-    public static string[] FindAll() =>
-        Directory.Exists(ClientFrames.SocketFolder)
-        && Directory.GetFiles(ClientFrames.SocketFolder, "*.sock") is [_, ..] sockets ? sockets
-        : DevelopmentFolder is { } folder && File.Exists(LinkIn(folder)) && !File.Exists(InstalledClusterFile)
-            ? [LinkIn(folder)]
-        : [];
+    public static string[] FindAll()
+    {
+        if (Directory.Exists(ClientFrames.SocketFolder))
+        {
+            var sockets = Directory.GetFiles(ClientFrames.SocketFolder, "*.sock");
+            if (sockets.Length > 0) return sockets;
+        }
+
+        if (DevelopmentFolder is { } folder && File.Exists(LinkIn(folder)) && !File.Exists(InstalledClusterFile))
+            return [LinkIn(folder)];
+        return [];
+    }
 
     public static string Find()
     {

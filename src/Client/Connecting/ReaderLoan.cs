@@ -17,6 +17,9 @@ internal sealed class ReaderLoan(ITransport transport)
     private const int MaxMicroseconds = 200;
 
     private readonly Lock _gate = new();
+
+    // Completing one of these resumes the waiting reader. It is in the first field while the transport watches the
+    // socket, and in the second after a requesting thread has borrowed it.
     private TaskCompletionSource? _watched;
     private TaskCompletionSource? _borrowed;
 
@@ -65,6 +68,7 @@ internal sealed class ReaderLoan(ITransport transport)
         }
         catch (ObjectDisposedException)
         {
+            // Resume the reader, so that it finds the connection closed.
             return true;
         }
     }

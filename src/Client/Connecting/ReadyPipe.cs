@@ -14,6 +14,7 @@ internal sealed class ReadyPipe : IDisposable
 
     public SafeHandle Descriptor => _read.SafePipeHandle;
 
+    /// <summary>Sets the state. The pipe holds one byte while ready, and is empty otherwise.</summary>
     public void Set(bool isReady)
     {
         if (isReady == _isReady) return;

@@ -21,11 +21,17 @@ internal sealed class ServiceSession : IAsyncDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly Connection _connection;
+
+    // The unread answers of each open call, by call number.
     private readonly ConcurrentDictionary<ulong, Channel<Message>> _open = new();
+
+    // The set of unanswered calls whose request an earlier release may not know. The values are unused.
     private readonly ConcurrentDictionary<ulong, bool> _optional = new();
     private readonly Channel<Message> _joinAnswers;
     private readonly SemaphoreSlim _turn = new(1);
     private readonly Task _receiving;
+
+    // Set when the session has ended. Calls that are still open, and all later ones, get it as their answer.
     private volatile Message? _end;
     private ulong _last = JoinCall;
     private bool _isDisposed;
@@ -55,7 +61,10 @@ internal sealed class ServiceSession : IAsyncDisposable
                 await connection.AskAsync(join, stop, JoinCall).ConfigureAwait(false);
                 var answer = (await connection.ReadAsync(stop).ConfigureAwait(false))?.Answer;
                 if (answer is not (null or ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost }))
-                    return session = new ServiceSession(connection, Checked(answer));
+                {
+                    session = new ServiceSession(connection, Checked(answer));
+                    return session;
+                }
             }
             finally
             {
@@ -85,6 +94,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         where T : ClientAnswer
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
+        // SendAsync releases the semaphore.
         await _turn.WaitAsync(stop).ConfigureAwait(false);
         var call = ++_last;
         var answers = Open(call);
@@ -94,12 +104,14 @@ internal sealed class ServiceSession : IAsyncDisposable
             await SendAsync(request, call).ConfigureAwait(false);
             onSent?.Invoke(call);
             while (true)
-                if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var response
-                    && goesOn?.Invoke(response) != true)
-                    return response;
+            {
+                var response = (T)await NextAsync(answers, stop).ConfigureAwait(false);
+                if (goesOn is null || !goesOn(response)) return response;
+            }
         }
         finally
         {
+            // If the call is still open, its last answer has not arrived. A null request cancels it at the node.
             if (_open.TryRemove(call, out _))
             {
                 await _turn.WaitAsync(CancellationToken.None).ConfigureAwait(false);
@@ -136,7 +148,8 @@ internal sealed class ServiceSession : IAsyncDisposable
 
     private Channel<Message> Open(ulong call)
     {
-        var answers = _open[call] = System.Threading.Channels.Channel.CreateBounded<Message>(MaxWaiting);
+        var answers = System.Threading.Channels.Channel.CreateBounded<Message>(MaxWaiting);
+        _open[call] = answers;
         if (_end is not null) answers.Writer.TryComplete();
         return answers;
     }
@@ -161,9 +174,11 @@ internal sealed class ServiceSession : IAsyncDisposable
         while (await answers.Reader.WaitToReadAsync(stop).ConfigureAwait(false))
             if (answers.Reader.TryRead(out var answer))
                 return Checked(answer);
+        // The channel was closed, either because the session has ended or because it overflowed.
         return Checked(_end ?? new ProgramRefused(RefusalReason.Lost, "this client did not read in time"));
     }
 
+    /// <summary>Reads the connection until the session ends, and routes each answer to its call.</summary>
     private async Task ReceiveAsync()
     {
         try
@@ -175,9 +190,8 @@ internal sealed class ServiceSession : IAsyncDisposable
                 if (response is { Call: 0, Status: ClientStatus.Invalid } && !_optional.IsEmpty)
                     response = response with { Call = _optional.Keys.Min() };
                 _optional.TryRemove(response.Call, out _);
-                var answer = response.Answer ?? (response.Status == ClientStatus.Lost
-                    ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
-                    : new ProgramRefused(RefusalReason.Invalid, response.Why));
+                var answer = response.Answer ?? ToRefusal(response);
+                // The last answer to the join ends the session, and so does a refusal without a call number (zero).
                 if (response is { Call: <= JoinCall, IsLast: true }) _end = answer;
                 if (!_open.TryGetValue(response.Call, out var answers)) continue;
                 if (response.IsLast) _open.TryRemove(response.Call, out _);
@@ -186,10 +200,15 @@ internal sealed class ServiceSession : IAsyncDisposable
         }
         catch (ObjectDisposedException)
         {
-            // The client leaves.
+            // DisposeAsync has closed the connection.
         }
 
         _end ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);
         foreach (var answers in _open.Values.Append(_joinAnswers)) answers.Writer.TryComplete();
     }
+
+    /// <summary>Describes a response that carries no answer as a refusal.</summary>
+    private static ProgramRefused ToRefusal(ClientTold response) => response.Status == ClientStatus.Lost
+        ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
+        : new ProgramRefused(RefusalReason.Invalid, response.Why);
 }

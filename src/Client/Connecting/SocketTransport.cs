@@ -27,7 +27,7 @@ internal sealed class SocketTransport : ITransport
     public static async Task<ITransport> ConnectAsync(
         string path, UnixDomainSocketEndPoint? from, CancellationToken cancellation)
     {
-        // Throw a refusal, because callers would keep retrying an unavailable node.
+        // Report a bad path as a refusal. Callers would keep retrying if it were reported as an unavailable node.
         if (Encoding.UTF8.GetByteCount(path) is 0 or > Connection.MaxPathBytes)
             throw new RequestRefusedException(
                 $"'{path}': the path of a socket has 1 to {Connection.MaxPathBytes} bytes; name the node's, or a link "
@@ -52,7 +52,7 @@ internal sealed class SocketTransport : ITransport
                     };
                 if (fault.SocketErrorCode == SocketError.AddressNotAvailable)
                     throw new NodeUnavailableException($"{path}: no node answers there: the socket does not exist");
-                // The node's queue of new connections is full: the kernel refuses at once, though the node is healthy.
+                // WouldBlock means that the backlog of a healthy node is full. Only that error is retried.
                 if (fault.SocketErrorCode != SocketError.WouldBlock)
                     throw new NodeUnavailableException($"{path}: no node answers there: {fault.Message}");
             }
@@ -68,6 +68,7 @@ internal sealed class SocketTransport : ITransport
 
     public int ReadProcessId()
     {
+        // SOL_SOCKET and SO_PEERCRED. The result is a struct ucred, whose first field is the process id.
         const int socketLevel = 1, peerCredentials = 17;
         Span<byte> credentials = stackalloc byte[12];
         _stream.Socket.GetRawSocketOption(socketLevel, peerCredentials, credentials);

@@ -10,12 +10,12 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
 {
-    private const int Add = 1;
-    private const int Remove = 2;
-    private const int Change = 3;
-    private const int Readable = 1;
-    private const int Once = 1 << 30;
-    private const int CloseOnExec = 0x80000;
+    private const int Add = 1; // EPOLL_CTL_ADD
+    private const int Remove = 2; // EPOLL_CTL_DEL
+    private const int Change = 3; // EPOLL_CTL_MOD
+    private const int Readable = 1; // EPOLLIN, and also POLLIN
+    private const int Once = 1 << 30; // EPOLLONESHOT
+    private const int CloseOnExec = 0x80000; // EPOLL_CLOEXEC
     private const int MaxReady = 64;
 
     /// <summary>
@@ -35,6 +35,8 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     private static long _lastId;
 
     private readonly Lock _gate = new();
+
+    // The id of this socket's latest registration, or zero if the socket has never been added to epoll.
     private long _id;
     private bool _isDisposed;
 
@@ -48,7 +50,8 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
             var what = _id == 0 ? Add : Change;
             _id = Interlocked.Increment(ref _lastId);
             if (onReadable is not null) Callbacks[_id] = onReadable;
-            if (TryControl(what, onReadable is null ? Once : Readable | Once)) return true;
+            var events = onReadable is null ? Once : Readable | Once;
+            if (TryControl(what, events)) return true;
             Callbacks.TryRemove(_id, out _);
             return false;
         }
@@ -59,6 +62,7 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
     {
         // If the socket is closed meanwhile, this may watch another file. The read that follows fails all the same.
         var wanted = new PollEntry((int)socket.DangerousGetHandle(), Readable, Found: 0);
+        // The timeout is a struct timespec: seconds and nanoseconds.
         return Poll(ref wanted, count: 1, [0, microseconds * 1000], signals: 0) > 0;
     }
 
@@ -76,7 +80,7 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
         }
     }
 
-    /// <returns>The descriptor; negative if there is none.</returns>
+    /// <summary>Creates the epoll instance and starts its thread. Returns its descriptor, or -1 on failure.</summary>
     private static int Start()
     {
         var epoll = OperatingSystem.IsLinux() ? Create(CloseOnExec) : -1;
@@ -90,7 +94,11 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
         while (true)
         {
             var ready = Wait(epoll, events, MaxReady, Timeout.Infinite);
-            for (var i = 1; i <= ready; i++) Notify(BitConverter.ToInt64(events, i * EventLength - sizeof(long)));
+            for (var i = 0; i < ready; i++)
+            {
+                var idOffset = (i + 1) * EventLength - sizeof(long);
+                Notify(BitConverter.ToInt64(events, idOffset));
+            }
         }
     }
 

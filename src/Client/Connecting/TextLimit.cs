@@ -11,7 +11,8 @@ internal static class TextLimit
     /// <exception cref="RequestRefusedException">The text is too long in UTF-8.</exception>
     public static void Check(string? text, int most, string what)
     {
-        if (Encoding.UTF8.GetByteCount(text ?? "") is var bytes && bytes > most)
+        var bytes = Encoding.UTF8.GetByteCount(text ?? "");
+        if (bytes > most)
             throw new RequestRefusedException($"{what} has {bytes} bytes, and may have {most}");
     }
 

@@ -6,7 +6,10 @@ namespace Ocf.Client;
 /// <summary>Sends one request on a connection of its own, and collects all its answers.</summary>
 internal static class WholeCall
 {
-    /// <summary>Sends a read-only request, and throws if the node does not answer it completely.</summary>
+    /// <summary>
+    /// Sends a read-only request, and throws if the node does not answer it completely. Returns all parts of the
+    /// answer, and the node's view and quorum (<c>Standing</c>) as of the last part.
+    /// </summary>
     public static async Task<(IReadOnlyList<T> Parts, Standing Standing)> CallAsync<T>(
         this INodeLink link, ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer =>
@@ -21,10 +24,10 @@ internal static class WholeCall
         using var connection = await link.Node.OpenAsync(timeout ?? TimeSpan.MaxValue, cancellation)
             .ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
-        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation)
-            .ConfigureAwait(false) is { } response;)
+        var parts = new List<T>();
+        while (await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } response)
         {
-            // A node that cannot decode a request does not know the number of its call either.
+            // Call number zero means that the node could not decode the request, so it must run an earlier release.
             if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
             if (Connection.Accept(response)?.Answer is not T part) break;
             parts.Add(part);
