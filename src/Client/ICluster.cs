@@ -1,6 +1,9 @@
 namespace Ocf.Client;
 
-/// <summary>A <see cref="Cluster"/> that tests can replace. Its services and holds are interfaces too.</summary>
+/// <summary>
+/// The interface of <see cref="Cluster"/>, so that an application's tests can substitute a fake. The services and
+/// handles that it returns are interfaces too.
+/// </summary>
 public interface ICluster
 {
     /// <inheritdoc cref="Cluster.Liveness"/>

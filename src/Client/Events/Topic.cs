@@ -16,6 +16,9 @@ public sealed class Topic : ITopic
 
     private readonly ClusterState _state;
     private readonly string _name;
+
+    // Identifies the topic that this handle has opened, even after it is unlinked. If null, the handle refers to
+    // whichever topic has the name at the time of each request.
     private readonly ulong? _generation;
 
     internal Topic(ClusterState state, string name, ulong? generation = null)
@@ -30,12 +33,13 @@ public sealed class Topic : ITopic
     /// Returns a handle to the topic that has this name now. Like an open file, it keeps referring to that topic after
     /// <see cref="UnlinkAsync"/>.
     /// </summary>
-    public async Task<Topic> OpenAsync(CancellationToken cancellation = default) => _generation is not null
-        ? this
-        : new(
-            _state,
-            _name,
-            await UseWithRetryAsync(TopicAct.Bind, cursor: "", number: null, cancellation).ConfigureAwait(false));
+    public async Task<Topic> OpenAsync(CancellationToken cancellation = default)
+    {
+        if (_generation is not null) return this;
+        var generation = await UseWithRetryAsync(TopicAct.Bind, cursor: "", number: null, cancellation)
+            .ConfigureAwait(false);
+        return new Topic(_state, _name, generation);
+    }
 
     /// <summary>
     /// Creates the topic if it does not exist. Only administrators may do this; other users can then publish to it.
@@ -62,7 +66,8 @@ public sealed class Topic : ITopic
         TextLimit.Check(news.Text, StateLimits.Value, "the text of an event");
         TextLimit.Check(news.Subject, Topics.MaxName, "a subject");
         TextLimit.Check(news.Publisher, Topics.MaxName, "the name of a publisher");
-        if (news.Bytes?.Length is > StateLimits.Bytes and var length)
+        var length = news.Bytes?.Length;
+        if (length > StateLimits.Bytes)
             throw new RequestRefusedException($"the event has {length} bytes, and may have {StateLimits.Bytes}");
         Payload? bytes = news.Bytes is { } given ? new Payload(given) : null;
         var result = await _state.ChangeAsync(
@@ -78,13 +83,12 @@ public sealed class Topic : ITopic
                 _generation,
                 bytes, news.Reference, session),
             cancellation).ConfigureAwait(false);
-        return result.Outcome == StateOutcome.Done
-            ? result.Revision
-            : throw new RequestRefusedException(
-                $"there is no topic '{_name}'; an administrator makes it with 'ocf event create'")
-            {
-                IsForbidden = true,
-            };
+        if (result.Outcome == StateOutcome.Done) return result.Revision;
+        throw new RequestRefusedException(
+            $"there is no topic '{_name}'; an administrator makes it with 'ocf event create'")
+        {
+            IsForbidden = true,
+        };
     }
 
     /// <summary>Drops an event before its retention is over.</summary>
@@ -101,7 +105,7 @@ public sealed class Topic : ITopic
     public Task RemoveAsync(CancellationToken cancellation = default) =>
         UseAsync(TopicAct.Remove, cursor: "", number: null, cancellation);
 
-    /// <summary>The events of this topic, one after the other, until the caller stops.</summary>
+    /// <summary>Reads the events of this topic in order, until the caller stops.</summary>
     /// <param name="after">See <see cref="Subscription.After"/>.</param>
     /// <param name="cancellation">Ends the wait for the next event.</param>
     public IAsyncEnumerable<TopicEvent> ReadAsync(ulong? after = null, CancellationToken cancellation = default) =>
@@ -134,7 +138,8 @@ public sealed class Topic : ITopic
             throw new RequestRefusedException($"a reader has at most {OtherTopics.MaxTopics} other topics");
         var topics = new List<Topic>();
         var places = new List<TopicPlace>();
-        foreach (var topic in wanted.OtherTopics.Except([_name]).Select(name => new Topic(_state, name)).Prepend(this))
+        var otherTopics = wanted.OtherTopics.Except([_name]).Select(name => new Topic(_state, name));
+        foreach (var topic in otherTopics.Prepend(this))
         {
             var open = await topic.OpenAsync(cancellation).ConfigureAwait(false);
             var last = await open.UseWithRetryAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
@@ -144,20 +149,28 @@ public sealed class Topic : ITopic
         }
 
         // The topics were opened one after another. Start at a revision from which none of them has a gap.
-        var begin = wanted is { After: null, Cursor: "" } && places.Count > 1
+        var readsOnlyNewEvents = wanted is { After: null, Cursor: "" };
+        var begin = readsOnlyNewEvents && places.Count > 1
             ? await _state.GetRevisionAsync(cancellation).ConfigureAwait(false)
             : 0;
-        return new TopicReading(
-            FollowAsync(wanted, [.. places], begin, CancellationToken.None),
-            (done, stop) => wanted.Cursor == ""
-                ? Task.CompletedTask
-                : topics.First(topic => topic._name == done.Topic)
-                    .UseWithRetryAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop));
+        return new TopicReading(FollowAsync(wanted, [.. places], begin, CancellationToken.None), AdvanceCursorAsync);
+
+        Task AdvanceCursorAsync(TopicEvent done, CancellationToken stop)
+        {
+            if (wanted.Cursor == "") return Task.CompletedTask;
+            var source = topics.First(topic => topic._name == done.Topic);
+            return source.UseWithRetryAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop);
+        }
     }
 
+    /// <summary>
+    /// Yields the events of the subscribed topics, and reconnects when the node restarts. The position in each topic is
+    /// advanced in <paramref name="places"/>. Events up to the revision <paramref name="begin"/> are skipped.
+    /// </summary>
     private async IAsyncEnumerable<TopicEvent> FollowAsync(
         Subscription wanted, TopicPlace[] places, ulong begin, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        // For each topic, how many events were dropped unread. The count is reported with the topic's next event.
         var missed = new ulong[places.Length];
         while (true)
         {
@@ -168,7 +181,7 @@ public sealed class Topic : ITopic
                 if (response.IsLeaving) break;
                 var i = response.Place;
                 places[i] = places[i] with { After = response.Last };
-                missed[i] = missed[i] + response.Lost;
+                missed[i] += response.Lost;
                 foreach (var next in response.Events.Where(each => each.Id > begin))
                 {
                     var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
@@ -194,9 +207,14 @@ public sealed class Topic : ITopic
         var read = new ReadEvents(name, after, wanted.Subjects, wanted.Priority, generation, others);
         await connection.AskAsync(read, cancellation).ConfigureAwait(false);
         var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
-        return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;
+        if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
+        return answer as EventsTold;
     }
 
+    /// <summary>
+    /// Repeats <see cref="UseAsync"/> until it has a result. Gives up once the node has answered no request of this
+    /// client for most of its wait limit.
+    /// </summary>
     internal async Task<ulong> UseWithRetryAsync(
         TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
@@ -219,11 +237,19 @@ public sealed class Topic : ITopic
                     silentSince = ClientEnvironment.Timestamp;
                 }
                 else if (ClientEnvironment.Since(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
-                    throw fault as NodeUnavailableException ?? new(_state.Link.WhyUnanswered);
+                {
+                    if (fault is NodeUnavailableException unavailable) throw unavailable;
+                    throw new NodeUnavailableException(_state.Link.WhyUnanswered);
+                }
             }
         }
     }
 
+    /// <summary>Sends one operation on the topic to the cluster.</summary>
+    /// <returns>
+    /// For <see cref="TopicAct.Bind"/>, the topic's generation. For <see cref="TopicAct.Open"/>, the event number after
+    /// which to read.
+    /// </returns>
     private async Task<ulong> UseAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");

@@ -4,7 +4,7 @@ namespace Ocf.Client;
 
 /// <summary>An event that a client or the cluster has published.</summary>
 /// <param name="Number">The event's position in its topic. The numbers are consecutive.</param>
-/// <param name="Text">What was published; empty if that was bytes.</param>
+/// <param name="Text">The published text; empty if the event has binary data.</param>
 /// <param name="Missed">
 /// How many events between the previous one that the client received and this one are no longer stored.
 /// </param>
@@ -12,7 +12,7 @@ namespace Ocf.Client;
 /// <param name="Priority">From 0, the highest, to 3.</param>
 /// <param name="Publisher">The name that the client gave itself; empty or an id for the cluster.</param>
 /// <param name="Node">The node on which the event was published.</param>
-/// <param name="At">When, to the second, by the clock of that node; null if that is not known.</param>
+/// <param name="At">The time of publication, to the second, by the clock of that node; null if unknown.</param>
 public sealed record TopicEvent(
     ulong Number, string Text, ulong Missed, string Subject, int Priority, string Publisher, string Node,
     DateTimeOffset? At)
@@ -29,7 +29,7 @@ public sealed record TopicEvent(
     /// <summary>The bytes that were published, or the text in UTF-8.</summary>
     public ReadOnlyMemory<byte> Data => Binary?.Bytes ?? Encoding.UTF8.GetBytes(Text);
 
-    /// <summary>Whether bytes were published, and no text.</summary>
+    /// <summary>Whether the event has binary data instead of a text.</summary>
     public bool IsBinary => Binary is not null;
 
     internal Kernel.Payload? Binary { get; init; }
@@ -74,17 +74,17 @@ public sealed record Subscription
     public string Cursor { get; init; } = "";
 
     /// <summary>
-    /// Up to 15 more topics. The events of all come in one order, which is the same for every reader on every node.
-    /// The other options hold for each of them.
+    /// Up to 15 more topics to read. Their events are merged into one order, which is the same for every reader on
+    /// every node. The other options apply to each topic.
     /// </summary>
     public IReadOnlyList<string> OtherTopics { get; init; } = [];
 
     /// <summary>Up to 16 subjects; none for all. A <c>*</c> at the beginning or end stands for any text.</summary>
     public IReadOnlyList<string> Subjects { get; init; } = [];
 
-    /// <summary>Events of a lower priority, which is a greater number, are left out; null for none.</summary>
+    /// <summary>The lowest priority (the greatest number) that is read; null to read all priorities.</summary>
     public int? Priority { get; init; }
 
-    /// <summary>The events end when this node leaves the cluster. Otherwise they go on when it is back.</summary>
+    /// <summary>Whether reading ends when this node leaves the cluster, instead of resuming when it rejoins.</summary>
     public bool EndsWithNode { get; init; }
 }

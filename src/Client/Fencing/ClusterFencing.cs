@@ -3,10 +3,10 @@ using Ocf.Resources;
 
 namespace Ocf.Client;
 
-/// <summary>What a fence device answered when it was tested.</summary>
-/// <param name="Device">Its id.</param>
-/// <param name="Target">The first node for whose state it was asked; empty if it was not asked.</param>
-/// <param name="Problem">Why it cannot be relied on, for any of its nodes; empty if it can.</param>
+/// <summary>The result of testing a fence device.</summary>
+/// <param name="Device">The id of the device.</param>
+/// <param name="Target">The first node whose power state was queried; empty if the device was not queried.</param>
+/// <param name="Problem">Why the device is unreliable for any of its nodes; empty if the test passed.</param>
 public sealed record DeviceTest(string Device, string Target, string Problem);
 
 /// <summary>Fences nodes, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
@@ -32,8 +32,8 @@ public sealed class ClusterFencing : IClusterFencing
         IncarnationOfAsync(node, isOff: false, cancellation);
 
     /// <summary>
-    /// Returns the newest incarnation of a node. If it is wanted for confirming that the node is off, this works
-    /// without quorum.
+    /// Returns the newest incarnation of a node, by sending a fencing request that names none and so has no effect.
+    /// With <paramref name="isOff"/>, which prepares a confirmation that the node is off, this works without quorum.
     /// </summary>
     internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
     {
@@ -44,8 +44,8 @@ public sealed class ClusterFencing : IClusterFencing
     }
 
     /// <summary>Fences a node, and completes when a device has confirmed that it is off.</summary>
-    /// <param name="node">Its name. No node fences itself.</param>
-    /// <param name="by">Who wants it, for the history.</param>
+    /// <param name="node">The name of the node. A node cannot fence itself.</param>
+    /// <param name="by">Who requests the fencing. It is recorded in the fencing history.</param>
     /// <param name="cancellation">Ends the wait, not the request.</param>
     /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be.</exception>
     /// <exception cref="OutcomeUnknownException">The node may be off, or may yet be fenced.</exception>
@@ -62,8 +62,8 @@ public sealed class ClusterFencing : IClusterFencing
     /// Confirms manually that a lost node is off, when no device can do so. Its resources are started elsewhere at
     /// once. If the node is in fact running, data may be lost.
     /// </summary>
-    /// <param name="node">Its name.</param>
-    /// <param name="by">Who has made sure of it, for the history.</param>
+    /// <param name="node">The name of the node.</param>
+    /// <param name="by">Who has verified that the node is off. It is recorded in the fencing history.</param>
     /// <param name="cancellation">Ends the wait, not the request.</param>
     /// <exception cref="RequestRefusedException">The node is a member.</exception>
     public Task ConfirmOffAsync(string node, string by, CancellationToken cancellation = default) =>
@@ -79,7 +79,7 @@ public sealed class ClusterFencing : IClusterFencing
     /// <summary>
     /// Has the node on this machine ask its fence devices for the state of each plug. Nothing is switched.
     /// </summary>
-    /// <param name="device">Its id; null for all.</param>
+    /// <param name="device">The id of the device to test; null for all devices.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public async IAsyncEnumerable<DeviceTest> TestDevicesAsync(
         string? device = null, [EnumeratorCancellation] CancellationToken cancellation = default)
@@ -88,13 +88,14 @@ public sealed class ClusterFencing : IClusterFencing
             yield return new DeviceTest(test.Device, test.Target, test.Problem);
     }
 
-    /// <summary>As <see cref="TestDevicesAsync"/>, with all nodes for which each device was asked.</summary>
+    /// <summary>Like <see cref="TestDevicesAsync"/>, but each result lists all nodes that were queried.</summary>
     internal async IAsyncEnumerable<DeviceTested> TestPlugsAsync(
         string? device, [EnumeratorCancellation] CancellationToken cancellation)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new TestDevices(device ?? ""), cancellation).ConfigureAwait(false);
-        for (var isLast = false; !isLast;)
+        var isLast = false;
+        while (!isLast)
         {
             var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (response is not { Answer: DeviceTested test })
@@ -104,18 +105,22 @@ public sealed class ClusterFencing : IClusterFencing
         }
     }
 
+    /// <summary>Sends a request on a new connection. Returns null if the node does not answer it.</summary>
     private async Task<NodeFenced?> AskAsync(FenceNode order, CancellationToken cancellation)
     {
         using var connection = await _link.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
-        return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as NodeFenced;
+        var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+        return response?.Answer as NodeFenced;
     }
 
+    /// <summary>Runs a fencing command against one incarnation, and throws unless the node is confirmed off.</summary>
     private async Task OrderAsync(FenceNode order, CancellationToken cancellation)
     {
         var incarnation =
             order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
-        switch (await AskAsync(order with { Life = incarnation }, cancellation).ConfigureAwait(false))
+        var result = await AskAsync(order with { Life = incarnation }, cancellation).ConfigureAwait(false);
+        switch (result)
         {
             case NodeFenced { Outcome: FenceOutcome.Confirmed }:
                 return;

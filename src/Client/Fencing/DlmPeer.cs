@@ -3,13 +3,14 @@ using System.Globalization;
 namespace Ocf.Client;
 
 /// <summary>
-/// What libcpg knows of another node's <c>dlm_controld</c>. The daemon passes its fence helper only an id and the time
-/// of day, so the helper inherits this in its environment.
+/// What libcpg knows about the <c>dlm_controld</c> of another node. That daemon passes its fence helper only a node id
+/// and the time of day, so libcpg hands these records to the helper in an environment variable.
 /// </summary>
 /// <param name="Id">The Corosync node id, which is the node's number plus one.</param>
 /// <param name="Incarnation">The node's incarnation when its daemon was last seen.</param>
 /// <param name="Wins">
-/// Whether the peer is back after a split in which each side wants the other fenced, and has the lower id.
+/// Whether the peer has returned after a split in which each side wants the other fenced, and wins the tie because it
+/// has the lower id.
 /// </param>
 internal sealed record DlmPeer(int Id, ulong Incarnation, bool Wins)
 {
@@ -17,15 +18,21 @@ internal sealed record DlmPeer(int Id, ulong Incarnation, bool Wins)
 
     public ulong Number => (ulong)Id - 1;
 
+    /// <summary>Formats the value of the environment variable: one space-separated entry for each peer.</summary>
     public static string Format(IEnumerable<DlmPeer> peers) => string.Join(' ', peers.Select(
         each => string.Create(CultureInfo.InvariantCulture, $"{each.Id}:{each.Incarnation}:{each.Wins}")));
 
+    /// <summary>Finds a peer in the output of <see cref="Format"/>. Returns null if it has no valid entry.</summary>
     public static DlmPeer? Find(string? peers, int id)
     {
         foreach (var each in (peers ?? "").Split(' '))
-            if (each.Split(':') is [var node, var text, var wins] && node == id.ToString(CultureInfo.InvariantCulture)
-                && ulong.TryParse(text, CultureInfo.InvariantCulture, out var incarnation))
+        {
+            if (each.Split(':') is not [var node, var text, var wins]) continue;
+            if (node != id.ToString(CultureInfo.InvariantCulture)) continue;
+            if (ulong.TryParse(text, CultureInfo.InvariantCulture, out var incarnation))
                 return new DlmPeer(id, incarnation, wins == bool.TrueString);
+        }
+
         return null;
     }
 }

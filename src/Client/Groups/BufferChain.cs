@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace Ocf.Client;
 
-/// <summary>Several buffers as one sequence of bytes, without a copy.</summary>
+/// <summary>Links several buffers into one byte sequence without copying them, to be sent as one message.</summary>
 internal sealed class BufferChain : ReadOnlySequenceSegment<byte>
 {
     public static ReadOnlySequence<byte> Of(IEnumerable<ReadOnlyMemory<byte>> buffers)

@@ -18,16 +18,21 @@ internal sealed class GatheredFrame
     /// <summary>Shorter buffers are copied, which is cheaper than pinning them.</summary>
     private const int LeastBorrowed = 2048;
 
+    // Protocol Buffers field keys: the field number shifted left by three bits, plus the wire type (0 for a varint,
+    // 2 for length-delimited data). The first two are fields of the frame, and the third is a field of the request.
     private const byte CallKey = 1 << 3;
     private const byte RequestKey = 2 << 3 | 2;
     private const byte MessageKey = 3 << 3 | 2;
 
     private readonly WireWriter _writer = new();
     private readonly List<ArraySegment<byte>> _buffers = [];
+
+    // Holds the headers and the copied buffers. The bytes between the two offsets are not yet in the buffer list.
     private byte[] _own = new byte[512];
     private int _begin;
     private int _end;
 
+    /// <summary>Encodes one frame.</summary>
     /// <param name="call">The number of the call.</param>
     /// <param name="request">The request, without its messages.</param>
     /// <param name="messages">The messages, which must not be modified until the frame is sent.</param>
@@ -57,8 +62,10 @@ internal sealed class GatheredFrame
         return _buffers;
     }
 
+    /// <summary>The encoded size of a one-byte key and a varint, which holds seven bits in each byte.</summary>
     private static int LengthOfField(ulong number) => 2 + BitOperations.Log2(number) / 7;
 
+    /// <summary>Writes a key and a varint: seven bits at a time, with the high bit set if more bytes follow.</summary>
     private void AddField(byte key, ulong number)
     {
         _own[_end++] = key;
@@ -84,6 +91,7 @@ internal sealed class GatheredFrame
         _end += bytes.Length;
     }
 
+    /// <summary>Adds the bytes that were copied since the last call to the buffer list.</summary>
     private void EndOwn()
     {
         if (_end > _begin) _buffers.Add(new ArraySegment<byte>(_own, _begin, _end - _begin));

@@ -26,6 +26,7 @@ public sealed class Group : IGroup
     private volatile RequestRefusedException? _refusal;
     private bool _isDisposed;
 
+    // The options are null for a client that only listens, and is not a member.
     private Group(GroupPlace place, string name, GroupOptions? options, TimeSpan timeout)
     {
         _place = place;
@@ -43,7 +44,7 @@ public sealed class Group : IGroup
             return;
         }
 
-        // Start the thread last, because the handler may leave the group at once.
+        // A handler gets a dedicated thread. Start it last, because the handler may leave the group at once.
         var thread = ClientEnvironment.IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.LongRunning;
         var hearing = new Task<Task>(ReceiveAsync, thread);
         _working = hearing.Unwrap();
@@ -222,7 +223,7 @@ public sealed class Group : IGroup
         CheckName(name);
         if (options?.Admission is not null)
             throw new ArgumentException("only a voting group has an Admission; here use AsksMembers", nameof(options));
-        if (options is { IsSendOnly: true } and not { State: null, Handler: null })
+        if (options is { IsSendOnly: true } && (options.State is not null || options.Handler is not null))
             throw new ArgumentException("a member with a State or Handler cannot be IsSendOnly", nameof(options));
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
@@ -234,7 +235,8 @@ public sealed class Group : IGroup
                 NeedsCluster: options.NeedsClusterQuorum, IsPrimaryOnly: options.IsPrimaryOnly);
         var keepsState = options?.State is not null;
         var voters = string.Join(',', options?.Voters ?? []);
-        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters, sets)
+        var isMember = options is not null;
+        var join = new JoinGroup(name, options?.Text ?? "", isMember, rules, keepsState, voters, sets)
         {
             WantsViews = options is { WantsViews: true },
         };
@@ -249,9 +251,11 @@ public sealed class Group : IGroup
         TextLimit.Check(name, GroupName.MaxText, "the name of a group");
     }
 
+    /// <summary>Returns a cancelled task if the token is already cancelled, and otherwise null.</summary>
     private static Task? IfCancelled(CancellationToken cancellation) =>
         cancellation.IsCancellationRequested ? Task.FromCanceled(cancellation) : null;
 
+    /// <summary>Copies the content if the caller may cancel its wait and then reuse the buffer.</summary>
     private static ReadOnlyMemory<byte> Kept(ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
         cancellation.CanBeCanceled ? content.ToArray() : content;
 
@@ -303,23 +307,29 @@ public sealed class Group : IGroup
         }
     }
 
+    /// <summary>Processes the node's answers until the membership ends.</summary>
     private async Task ReceiveAsync()
     {
         try
         {
             while (_refusal is null && await _place.ReadAsync(_ending.Token).ConfigureAwait(false) is { } response)
             {
+                // Batch what the handler sends, until the answers that have already arrived are processed.
                 if (_handler is not null) _sender.Gather();
                 if (response.Answer is SaidInGroup { Outcome: var outcome })
                 {
-                    if (response.Call != _place.Call) _sender.OnSendResult(response.Call, outcome);
-                    else _refusal = Refusal(outcome);
+                    // An outcome for the join call itself means that this client was refused or expelled.
+                    if (response.Call == _place.Call) _refusal = Refusal(outcome);
+                    else _sender.OnSendResult(response.Call, outcome);
                 }
 
                 if (response.Answer is GroupStateTold) _stateWait?.Pause();
                 foreach (var groupEvent in _reader.Read(response.Answer))
+                {
                     if (_handler is not null) Handle(_handler, groupEvent);
                     else if (!_isSendOnly) _inbox.Add(groupEvent);
+                }
+
                 if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
                 _stateWait?.Check();
                 if (_handler is not null && !_place.HasAnswer) _sender.Flush();
@@ -327,7 +337,7 @@ public sealed class Group : IGroup
         }
         catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)
         {
-            // The client leaves.
+            // The client is leaving the group.
         }
         catch (RequestRefusedException refused)
         {

@@ -13,15 +13,15 @@ public abstract record GroupEvent;
 /// </summary>
 /// <param name="Members">All members, oldest node first.</param>
 /// <param name="Joined">The new members.</param>
-/// <param name="Gone">The members that have gone.</param>
-/// <param name="View">The view of the cluster in which they have changed (<see cref="Membership.View"/>).</param>
+/// <param name="Gone">The removed members, each with the reason.</param>
+/// <param name="View">The cluster view in which the members changed (<see cref="Membership.View"/>).</param>
 public sealed record GroupMembers(
     IReadOnlyList<GroupMember> Members, IReadOnlyList<GroupMember> Joined, IReadOnlyList<GoneMember> Gone, ulong View)
     : GroupEvent
 {
     /// <summary>
-    /// The members in <see cref="Joined"/> that already were members, on nodes with which there was no contact. In a
-    /// client's first events these are all the other members.
+    /// The members in <see cref="Joined"/> that are new only to this client: they were members before, on nodes that
+    /// were out of contact. In a client's first events these are all the other members.
     /// </summary>
     public IReadOnlyList<GroupMember> Met { get; init; } = [];
 }
@@ -40,14 +40,14 @@ public sealed record GroupTransition(ulong View, IReadOnlyList<GroupMember> Toge
 /// The view of the cluster in which the next events happen (<see cref="GroupOptions.WantsViews"/>). It follows the
 /// first list of members, and comes again with each new view.
 /// </summary>
-/// <param name="View">As <see cref="Membership.View"/>.</param>
+/// <param name="View">The number of the view (<see cref="Membership.View"/>).</param>
 /// <param name="Nodes">The names of its nodes, oldest first.</param>
 public sealed record GroupView(ulong View, IReadOnlyList<string> Nodes) : GroupEvent;
 
-/// <summary>A client that is no member any more.</summary>
+/// <summary>A client that is no longer a member, with the reason.</summary>
 public sealed record GoneMember(GroupMember Member, GoneBecause Because);
 
-/// <summary>Why a client is no member any more.</summary>
+/// <summary>Why a client is no longer a member.</summary>
 public enum GoneBecause
 {
     /// <summary>The client left the group.</summary>
@@ -64,13 +64,13 @@ public enum GoneBecause
 }
 
 /// <summary>
-/// The state of the group, as another member had it before the next message (<see cref="GroupOptions.State"/>). The
-/// first member of a group begins without it.
+/// The group's state, transferred from another member (<see cref="GroupOptions.State"/>). The next message applies to
+/// this state. The first member of a group does not receive this event.
 /// </summary>
 public sealed record GroupState(ReadOnlyMemory<byte> Content) : GroupEvent;
 
 /// <summary>
-/// A client wants to join (<see cref="GroupOptions.AsksMembers"/>). The first answer of a member counts:
+/// A client asks to join (<see cref="GroupOptions.AsksMembers"/>). The first member that answers decides, by calling
 /// <see cref="Group.AdmitAsync(GroupMember)"/> or <see cref="Group.RefuseAsync(GroupMember)"/>.
 /// </summary>
 public sealed record GroupApplication(GroupMember Program) : GroupEvent;
@@ -135,7 +135,7 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     /// <summary>Whether the message was sent as <see cref="GroupSend.Safe"/>.</summary>
     public bool IsSafe { get; init; }
 
-    /// <summary>The level by which the message was served (<see cref="GroupService.Levels"/>).</summary>
+    /// <summary>The guarantee with which the message was delivered (<see cref="GroupService.Levels"/>).</summary>
     public GroupSend Level => IsSafe ? GroupSend.Safe : GroupSend.Agreed;
 
     /// <summary>
@@ -144,6 +144,7 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     /// </summary>
     public bool IsTransitional { get; init; }
 
+    /// <summary>The sender's id in the protocol, to which a reply is addressed.</summary>
     internal ProgramCall Call { get; init; }
 }
 
@@ -161,6 +162,7 @@ public sealed record GroupMember(string Id, string Node, string Text)
     /// <summary>The client's process on that node, and its start time.</summary>
     public ProgramProcess? Process { get; init; }
 
+    /// <summary>The member's id in the protocol.</summary>
     internal ProgramCall Call { get; init; }
 }
 

@@ -26,7 +26,7 @@ internal sealed class GroupInbox(TimeSpan timeout)
 
     public bool IsFull => Volatile.Read(ref _count) >= MaxEvents;
 
-    /// <summary>Events were dropped, and no later one is kept.</summary>
+    /// <summary>Whether the inbox has overflowed. It has then dropped its events, and accepts no more.</summary>
     public bool IsDiscarding => _isDiscarding;
 
     public void Add(GroupEvent groupEvent)
@@ -45,9 +45,10 @@ internal sealed class GroupInbox(TimeSpan timeout)
     public ValueTask<bool> WaitToTakeAsync(CancellationToken cancellation) =>
         _events.Reader.WaitToReadAsync(cancellation);
 
+    /// <summary>Removes the next event. Returns null if there is none, or if the inbox has overflowed.</summary>
     public GroupEvent? Take()
     {
-        // The event before this one may have been discarded.
+        // Check for overflow after the read: a concurrent discard may have dropped the previous event, leaving a gap.
         if (!_events.Reader.TryRead(out var groupEvent) || _isDiscarding) return null;
         Interlocked.Add(ref _bytes, -GroupReader.SizeOf(groupEvent));
         Interlocked.Decrement(ref _count);
@@ -61,6 +62,7 @@ internal sealed class GroupInbox(TimeSpan timeout)
         if (Volatile.Read(ref _wake) is not null) Interlocked.Exchange(ref _wake, null)?.SetResult();
     }
 
+    /// <summary>Waits until the connection may be read again, which includes the case of an overflow.</summary>
     public async ValueTask WaitForRoomAsync(GroupSender sender, CancellationToken cancellation)
     {
         while (true)
@@ -68,10 +70,9 @@ internal sealed class GroupInbox(TimeSpan timeout)
             var wake = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             Interlocked.Exchange(ref _wake, wake);
             var isSending = sender.IsWaiting;
-            if (!IsFull || isSending && Volatile.Read(ref _bytes) < GroupPlace.MaxBytes) return;
-            var limit = !isSending ? Timeout.InfiniteTimeSpan
-                : Volatile.Read(ref _readers) > 0 ? timeout
-                : TimeoutWithoutReader;
+            if (!IsFull) return;
+            if (isSending && Volatile.Read(ref _bytes) < GroupPlace.MaxBytes) return;
+            var limit = isSending ? GetBlockedSendTimeout() : Timeout.InfiniteTimeSpan;
             try
             {
                 await wake.Task.WaitAsync(limit, ClientEnvironment.Time, cancellation).ConfigureAwait(false);
@@ -82,6 +83,8 @@ internal sealed class GroupInbox(TimeSpan timeout)
             }
         }
     }
+
+    private TimeSpan GetBlockedSendTimeout() => Volatile.Read(ref _readers) > 0 ? timeout : TimeoutWithoutReader;
 
     private void Discard()
     {

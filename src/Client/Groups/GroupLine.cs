@@ -4,18 +4,21 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>
-/// A connection that carries a client's memberships (places) in one or several groups. It writes one frame at a time,
-/// and closes when its last membership ends. A shared connection dispatches each answer to its membership, and never
-/// waits for a reader.
+/// A connection to the node that carries a client's memberships in one or several groups. It writes one frame at a
+/// time, and closes when its last membership ends. A shared connection dispatches each answer to its membership, and
+/// never waits for a reader.
 /// </summary>
 internal sealed class GroupLine
 {
     private const int MaxPlaces = ProgramCalls.OwnRooms;
+    private const int AnswersPerYield = 256;
 
     private readonly SemaphoreSlim _turn = new(1);
 
     // Limits the open requests, because the node refuses more open calls, and each membership is a call too.
     private readonly SemaphoreSlim _requests = new(ProgramCalls.MaxOpen - MaxPlaces);
+
+    // The membership that receives the answers of each open call, by call number. Used only if shared.
     private readonly ConcurrentDictionary<ulong, GroupPlace> _callers = new(concurrencyLevel: 1, MaxPlaces);
     private readonly Lock _gate = new();
     private ulong _lastCall;
@@ -47,7 +50,7 @@ internal sealed class GroupLine
         }
     }
 
-    /// <summary>Waits until the node would take another request. The answer to that request makes room again.</summary>
+    /// <summary>Waits until the node would accept another request. Its answer frees the slot again.</summary>
     /// <returns>False if the wait was cancelled.</returns>
     public async ValueTask<bool> WaitForRoomAsync(CancellationToken cancellation)
     {
@@ -58,13 +61,13 @@ internal sealed class GroupLine
     }
 
     /// <summary>Begins a call.</summary>
-    /// <param name="caller">Gets the answers.</param>
+    /// <param name="caller">The membership that receives the answers.</param>
     /// <param name="write">
     /// Writes the request with the given call number. Calls are numbered in the order of their frames, because the node
     /// refuses a number below that of a membership that has been left.
     /// </param>
     /// <param name="cancellation">Ends the wait for the frames of other calls. Nothing is written then.</param>
-    /// <returns>False if the line or the place has ended.</returns>
+    /// <returns>False if the connection or the membership has ended.</returns>
     public async Task<bool> TryCallAsync(
         GroupPlace caller, Func<Connection, ulong, Task> write, CancellationToken cancellation)
     {
@@ -98,7 +101,7 @@ internal sealed class GroupLine
 
     /// <summary>Leaves a group, after any partly written request has been completed.</summary>
     /// <param name="call">The call number of the join, or zero if there was none, which the node ignores.</param>
-    /// <param name="hasFailed">The others are told that the member has died.</param>
+    /// <param name="hasFailed">Whether the other members see this one as dead, instead of as having left.</param>
     public async Task LeaveAsync(ulong call, bool hasFailed)
     {
         await _turn.WaitAsync().ConfigureAwait(false);
@@ -118,8 +121,10 @@ internal sealed class GroupLine
 
         _callers.TryRemove(call, out _);
         lock (_gate)
-            if (--_places == 0)
-                Close();
+        {
+            _places--;
+            if (_places == 0) Close();
+        }
     }
 
     private void Close()
@@ -132,17 +137,20 @@ internal sealed class GroupLine
     {
         try
         {
+            var count = 1;
             // Stop at call zero: the node could not decode a frame, and no membership can tell whether it was its own.
-            for (var count = 1; await Connection.ReadAnyAsync(default).ConfigureAwait(false) is { Call: > 0 } response;)
+            while (await Connection.ReadAnyAsync(default).ConfigureAwait(false) is { Call: > 0 } response)
             {
                 Pass(response);
                 // Yield during a flood, so that the readers get threads and do not appear to be stuck.
-                if (count++ % 256 == 0) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+                if (count % AnswersPerYield == 0)
+                    await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+                count++;
             }
         }
         catch (Exception end) when (end is ObjectDisposedException or OperationCanceledException)
         {
-            // The last place was left.
+            // The last membership has ended and closed the connection.
         }
 
         lock (_gate) Close();
@@ -152,6 +160,7 @@ internal sealed class GroupLine
     private void Pass(ClientTold response)
     {
         if (!_callers.TryGetValue(response.Call, out var caller)) return;
+        // The join call stays open for the whole membership. Any other call ends with its only answer.
         if (response.Call != caller.Call) EndRequest(response.Call);
         caller.Receive(response, Connection.LastLength);
     }

@@ -15,8 +15,9 @@ internal sealed class GroupLines(INodeLink link)
     private readonly List<GroupLine> _lines = [];
     private readonly SemaphoreSlim _turn = new(1);
 
+    /// <summary>Picks or opens a connection, and sends the join request on it.</summary>
     /// <param name="join">The request.</param>
-    /// <param name="readsInPlace">The member reads on a thread of its own, which needs its own connection.</param>
+    /// <param name="readsInPlace">Whether the member reads on its own thread, and so needs its own connection.</param>
     /// <param name="cancellation">Ends the wait for a node.</param>
     public async Task<GroupPlace> JoinAsync(JoinGroup join, bool readsInPlace, CancellationToken cancellation)
     {
@@ -34,7 +35,12 @@ internal sealed class GroupLines(INodeLink link)
         {
             _lines.RemoveAll(line => line.IsOver);
             var shares = !readsInPlace && _lines.Count(line => !line.IsShared) >= MaxUnshared;
-            if (shares && _lines.FindLast(line => line.TryReserve()) is { } roomy) return new GroupPlace(roomy);
+            if (shares)
+            {
+                var roomy = _lines.FindLast(line => line.TryReserve());
+                if (roomy is not null) return new GroupPlace(roomy);
+            }
+
             var connection = await link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
             connection.MakeRoom(GroupSender.MaxOpen * ItemsOrdered.Length);
             connection.ReadsInPlace = readsInPlace && !ClientEnvironment.IsSimulated;

@@ -2,14 +2,16 @@ using Ocf.Groups;
 
 namespace Ocf.Client;
 
-/// <summary>Which groups there are, and which members they have (paper 4.3.1).</summary>
+/// <summary>Queries the node for the existing groups and their members (paper 4.3.1).</summary>
 internal static class GroupListing
 {
+    /// <summary>Returns the number of members of each group, by name. The node sends the list in pages.</summary>
     public static async Task<IReadOnlyDictionary<string, int>> NamesAsync(
         INodeLink link, CancellationToken cancellation)
     {
         var groups = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        for (var after = ""; ;)
+        var after = "";
+        while (true)
         {
             using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
             await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
@@ -26,15 +28,18 @@ internal static class GroupListing
     {
         Group.CheckName(group);
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
-        // A long list comes in parts, and the view marks its end.
+        // Subscribe as a listener. A long member list arrives in several events, and the view event marks its end.
         var listen = new JoinGroup(group, Text: "", IsMember: false, WantsViews: true);
         await connection.AskAsync(listen, cancellation).ConfigureAwait(false);
         var reader = new GroupReader(group, skipsOwn: false);
         IReadOnlyList<GroupMember> members = [];
         while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } response)
             foreach (var groupEvent in reader.Read(response.Answer))
-                if (groupEvent is GroupMembers part) members = part.Members;
-                else return members;
+            {
+                if (groupEvent is not GroupMembers part) return members;
+                members = part.Members;
+            }
+
         throw new NodeUnavailableException(connection.WhyUnanswered);
     }
 }

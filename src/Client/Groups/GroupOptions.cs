@@ -7,13 +7,13 @@ namespace Ocf.Client;
 /// </summary>
 public sealed record GroupOptions
 {
-    /// <summary>What the others are told about this member, such as where it can be reached.</summary>
+    /// <summary>A description that the other members see, such as the address of this member.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>Whether only members may send to this group.</summary>
     public bool IsClosed { get; init; }
 
-    /// <summary>A client joins this group only when a member lets it in (<see cref="GroupApplication"/>).</summary>
+    /// <summary>Whether a client joins only after a member admits it (<see cref="GroupApplication"/>).</summary>
     public bool AsksMembers { get; init; }
 
     /// <summary>Only for a <see cref="VotingGroup"/>: its voters decide on each new one, in several phases.</summary>
@@ -31,13 +31,13 @@ public sealed record GroupOptions
     /// </summary>
     public IReadOnlyList<IReadOnlyList<string>> QuorumSets { get; init; } = [];
 
-    /// <summary>Besides <see cref="Quorum"/>, the nodes of the partition must have the quorum of the cluster.</summary>
+    /// <summary>Whether the partition needs the quorum of the cluster in addition to <see cref="Quorum"/>.</summary>
     public bool NeedsClusterQuorum { get; init; }
 
     /// <summary>
-    /// Messages and replies are sent <see cref="GroupSend.WithQuorum"/>, so only the partition with quorum goes on.
-    /// Without a <see cref="Quorum"/> of its own the group has that of the cluster. A member that names no rules is
-    /// bound by this one only from its first event on.
+    /// Whether all messages and replies are sent <see cref="GroupSend.WithQuorum"/>, so that only the partition with
+    /// quorum continues. If no <see cref="Quorum"/> is set, the quorum of the cluster is used. For a member that joins
+    /// without stating rules, this applies only from its first event on.
     /// </summary>
     public bool IsPrimaryOnly { get; init; }
 
@@ -69,9 +69,13 @@ public sealed record GroupOptions
     public TimeSpan StateTimeout
     {
         get;
-        init => field = value == Timeout.InfiniteTimeSpan || (value.TotalMilliseconds >= 1 && value.TotalDays <= 1)
-            ? value
-            : throw new ArgumentOutOfRangeException(nameof(StateTimeout), "must be from 1 ms to a day, or infinite");
+        init
+        {
+            var isInRange = value.TotalMilliseconds >= 1 && value.TotalDays <= 1;
+            if (!isInRange && value != Timeout.InfiniteTimeSpan)
+                throw new ArgumentOutOfRangeException(nameof(StateTimeout), "must be from 1 ms to a day, or infinite");
+            field = value;
+        }
     } = TimeSpan.FromMinutes(1);
 
     /// <summary>The clock of <see cref="StateTimeout"/>.</summary>
@@ -87,7 +91,7 @@ public sealed record GroupOptions
         init => field = value > 0
             ? value
             : throw new ArgumentOutOfRangeException(nameof(StateBacklog), "must be above zero");
-    } = 256 << 20;
+    } = 256 * 1024 * 1024;
 
     /// <summary>
     /// A callback for each event, which runs on a thread dedicated to this group. That saves several thread switches
@@ -102,7 +106,9 @@ public sealed record GroupOptions
     /// </summary>
     internal string TextOfQuorumSets()
     {
-        if (QuorumSets.Count > 0 != (Quorum == GroupQuorum.Sets) || QuorumSets.Count > Groups.QuorumSets.MaxSets)
+        var hasSets = QuorumSets.Count > 0;
+        var needsSets = Quorum == GroupQuorum.Sets;
+        if (hasSets != needsSets || QuorumSets.Count > Groups.QuorumSets.MaxSets)
             throw new ArgumentException("the rule GroupQuorum.Sets needs 1 to 64 QuorumSets, and other rules none");
         foreach (var one in QuorumSets)
             if (QuorumSets.FirstOrDefault(set => !set.Intersect(one).Any()) is { } other)
@@ -131,8 +137,8 @@ public enum GroupQuorum
     Majority,
 
     /// <summary>
-    /// When a majority of the nodes that had members the last time is present (dynamic voting). So a group can shrink
-    /// step by step, and continue with few members.
+    /// When a majority of the nodes that most recently had members is present (dynamic voting). A group can therefore
+    /// shrink step by step, and continue with few members.
     /// </summary>
     LastView,
 

@@ -21,6 +21,7 @@ internal sealed class GroupPlace(GroupLine line)
     /// </summary>
     private const int MaxWaiting = 2 * ProgramCalls.MaxWaiting;
 
+    // Null on an unshared connection, from which the member reads directly.
     private readonly Channel<Answer>? _answers = line.IsShared ? Channel.CreateBounded<Answer>(MaxWaiting) : null;
     private readonly CancellationTokenSource _ending = new();
     private long _bytes;
@@ -41,8 +42,7 @@ internal sealed class GroupPlace(GroupLine line)
     /// <summary>Sends the join. If the wait is cancelled, leaves the group again.</summary>
     public async Task JoinAsync(JoinGroup join, CancellationToken cancellation)
     {
-        var joining = line.TryCallAsync(
-            this, (connection, call) => connection.AskAsync(join, cancellation: default, Call = call), cancellation);
+        var joining = line.TryCallAsync(this, WriteJoinAsync, cancellation);
         try
         {
             await joining.WaitAsync(cancellation).ConfigureAwait(false);
@@ -52,10 +52,16 @@ internal sealed class GroupPlace(GroupLine line)
             _ = LeaveAfterAsync(joining);
             throw;
         }
+
+        Task WriteJoinAsync(Connection connection, ulong call)
+        {
+            Call = call;
+            return connection.AskAsync(join, cancellation: default, call);
+        }
     }
 
     /// <summary>Begins a call that has one answer. See <see cref="GroupLine.TryCallAsync"/>.</summary>
-    /// <returns>False if the place is lost or left.</returns>
+    /// <returns>False if the membership has ended.</returns>
     public async Task<bool> TryAskAsync(Func<Connection, ulong, Task> write) =>
         await line.WaitForRoomAsync(_ending.Token).ConfigureAwait(false)
         && await line.TryCallAsync(this, write, cancellation: default).ConfigureAwait(false);
@@ -70,7 +76,8 @@ internal sealed class GroupPlace(GroupLine line)
     public void Receive(ClientTold response, int length)
     {
         if (_answers is null || IsOver) return;
-        if (Interlocked.Add(ref _bytes, length) <= MaxBytes && _answers.Writer.TryWrite(new(response, length))) return;
+        var queuedBytes = Interlocked.Add(ref _bytes, length);
+        if (queuedBytes <= MaxBytes && _answers.Writer.TryWrite(new Answer(response, length))) return;
         _isEvicted = true;
         _ = LeaveAsync(hasFailed: true);
         while (_answers.Reader.TryRead(out _))
@@ -79,14 +86,14 @@ internal sealed class GroupPlace(GroupLine line)
         }
     }
 
-    /// <summary>No more answers will come.</summary>
+    /// <summary>Marks the membership as ended: no more answers will come.</summary>
     public void End()
     {
         _answers?.Writer.TryComplete();
         _ = _ending.CancelAsync();
     }
 
-    /// <summary>Ends a line that is not shared, as the death of the client would.</summary>
+    /// <summary>Breaks an unshared connection, so that the node treats the client as dead.</summary>
     public void Break() => line.Connection.Break();
 
     public Task LeaveAsync(bool hasFailed)

@@ -16,6 +16,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
         .WithComparer(Comparer<GroupMember?>.Create((one, other) => Nullable.Compare(one?.Call, other?.Call)));
 
+    // The parts received so far of each sender's long message, and of the group's state.
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
     private readonly List<byte> _state = [];
 
@@ -27,6 +28,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     // The events held back until the state arrives. Null unless a state transfer is in progress.
     private List<GroupEvent>? _heldEvents;
+
+    // The last view whose end was announced. Messages of that view that arrive afterwards are transitional.
     private ulong _endedView;
 
     /// <summary>
@@ -45,6 +48,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// <summary>The approximate size in bytes of the events that are held back for the state.</summary>
     public long Backlog { get; private set; }
 
+    /// <summary>Processes one answer, and returns the events that can be delivered now.</summary>
     public IEnumerable<GroupEvent> Read(Message? answer)
     {
         if (answer is GroupStateTold response) return HandleStateTransfer(response);
@@ -88,9 +92,15 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         GroupViewEnds ends => [End(ends)],
         GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
-        GroupQuorumTold response => [new GroupQuorumChanged(HasQuorum = response.IsQuorate)],
+        GroupQuorumTold response => [ApplyQuorumChange(response)],
         _ => [],
     };
+
+    private GroupQuorumChanged ApplyQuorumChange(GroupQuorumTold response)
+    {
+        HasQuorum = response.IsQuorate;
+        return new GroupQuorumChanged(response.IsQuorate);
+    }
 
     private GroupEvent[] Forget(ProgramCall sender)
     {
@@ -121,6 +131,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         foreach (var each in changed.Joined)
         {
             var member = MemberOf(each);
+            // A known member is listed again when it has changed its text, and replaces its old entry.
             var isNew = !listed.Remove(member);
             if (isNew) joined.Add(member);
             if (isNew && each.WasThere) met.Add(member);
@@ -128,7 +139,8 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             if (isMember && !each.WasThere) Own ??= member;
         }
 
-        return new GroupMembers(_members = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
+        _members = listed.ToImmutable();
+        return new GroupMembers(_members, joined, gone, changed.View) { Met = met };
     }
 
     private IEnumerable<GroupEvent> HandleStateTransfer(GroupStateTold response)
@@ -147,10 +159,10 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             case GroupStateStep.Lost:
                 return DrainHeldEvents();
             default:
+                // The remaining steps carry a part of the state, or its last part.
                 _state.AddRange(response.Content.Bytes.Span);
-                return response.Step == GroupStateStep.Part
-                    ? []
-                    : [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
+                if (response.Step == GroupStateStep.Part) return [];
+                return [new GroupState(_state.ToArray()), .. DrainHeldEvents()];
         }
     }
 
@@ -178,13 +190,19 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private GroupEvent? Receive(MessageTold message)
     {
         var content = message.Content.Bytes;
-        if (message.About > 0) return new GroupReply(message.About, MessageOf(message, content));
+        var isReply = message.About > 0;
+        if (isReply) return new GroupReply(message.About, MessageOf(message, content));
         if (skipsOwn && message.From == Own?.Call) return null;
         if (message.IsRest && !_parts.ContainsKey(message.From)) return null;
         if (!message.IsRest) _parts.Remove(message.From);
         if (message.IsPart || _parts.ContainsKey(message.From))
         {
-            if (!_parts.TryGetValue(message.From, out var parts)) _parts.Add(message.From, parts = []);
+            if (!_parts.TryGetValue(message.From, out var parts))
+            {
+                parts = [];
+                _parts.Add(message.From, parts);
+            }
+
             parts.AddRange(content.Span);
             if (message.IsPart) return null;
             content = parts.ToArray();
@@ -215,18 +233,22 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// </summary>
     private GroupMember? Find(ProgramCall id)
     {
-        for (var (low, high) = (0, _members.Count); low < high;)
+        var low = 0;
+        var high = _members.Count;
+        while (low < high)
         {
             var middle = (low + high) / 2;
             var member = _members[middle];
             var order = member.Call.CompareTo(id);
             if (order == 0) return member;
-            (low, high) = order < 0 ? (middle + 1, high) : (low, middle);
+            if (order < 0) low = middle + 1;
+            else high = middle;
         }
 
         return null;
     }
 
+    /// <summary>Describes a sender that is not a member: an outside client, or a recently expelled member.</summary>
     private GroupMember? StrangerOf(ProgramCall id, Outsider? outsider) => outsider is null
         ? _expelled.FirstOrDefault(member => member.Call == id)
         : MemberOf(new MemberJoined(id, outsider.Node, Text: "", WasThere: false, outsider.Process));

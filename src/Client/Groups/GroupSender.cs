@@ -16,7 +16,11 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     /// <summary>The maximum number of unanswered requests.</summary>
     public const int MaxOpen = 32;
 
-    private readonly Channel<Item> _waiting = System.Threading.Channels.Channel.CreateBounded<Item>(4096);
+    private const int MaxQueuedItems = 4096;
+
+    private readonly Channel<Item> _waiting = System.Threading.Channels.Channel.CreateBounded<Item>(MaxQueuedItems);
+
+    // The items of each unanswered request, by call number.
     private readonly ConcurrentDictionary<ulong, Item[]> _open = new();
     private readonly SemaphoreSlim _turn = new(1);
     private readonly GatheredFrame _frame = new();
@@ -26,15 +30,21 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
     private bool _isWriting;
     private bool _isOver;
 
-    // The thread that has promised to flush; zero for none.
+    // The id of the thread that is batching its sends and will flush them itself; zero for none.
     private volatile int _gatherer;
 
-    /// <summary>A request waits for its answer.</summary>
+    /// <summary>Whether any request still waits for its answer.</summary>
     public bool IsWaiting => Volatile.Read(ref _unanswered) > 0;
 
     private bool CanAsk => Volatile.Read(ref _unanswered) < MaxOpen && _waiting.Reader.Count > 0;
 
     /// <summary>Sends a message, or another item of the given kind, such as a reply or an expulsion.</summary>
+    /// <param name="content">The bytes to send.</param>
+    /// <param name="kind">The kind of item. <see cref="GroupItemKind.Said"/> is an ordinary message.</param>
+    /// <param name="to">The client that an item other than a message is addressed to, or acts on.</param>
+    /// <param name="how">The delivery guarantee of a message.</param>
+    /// <param name="about">The number of the message or state request that this item answers.</param>
+    /// <param name="key">The deduplication key of a message, if any.</param>
     public Task SendAsync(
         ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
         ulong about = 0, MessageKey? key = null)
@@ -50,6 +60,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         return done.Task;
     }
 
+    /// <summary>The slow path of a send: splits a long item into parts, and waits for room in the queue.</summary>
     private async Task SendInTurnAsync(Item whole)
     {
         var content = whole.Content;
@@ -122,8 +133,9 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
 
     private void FlushSoon()
     {
-        if (_gatherer != Environment.CurrentManagedThreadId && !Interlocked.Exchange(ref _isDue, true))
-            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+        if (_gatherer == Environment.CurrentManagedThreadId) return;
+        var wasScheduled = Interlocked.Exchange(ref _isDue, true);
+        if (!wasScheduled) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
     /// <summary>
@@ -136,9 +148,10 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         {
             while (CanAsk && TakeRequest() is [_, ..] items)
             {
-                var asking = place.TryAskAsync((connection, call) => AskAsync(connection, call, items));
+                var isSent = await place.TryAskAsync((connection, call) => AskAsync(connection, call, items))
+                    .ConfigureAwait(false);
                 // If the membership has just ended, its cleanup may have missed these items.
-                if (!await asking.ConfigureAwait(false) || Volatile.Read(ref _isOver)) Fail(items);
+                if (!isSent || Volatile.Read(ref _isOver)) Fail(items);
             }
 
             Interlocked.Exchange(ref _isWriting, false);
@@ -174,6 +187,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         _open[call] = items;
         Interlocked.Increment(ref _unanswered);
         onWaiting?.Invoke();
+        // All items of a batch have the same kind and guarantee, and only the last can be a part of a long message.
         var (content, _, kind, to, how, about, key, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(
@@ -211,7 +225,9 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         while (items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryPeek(out var next))
         {
             bytes += _overhead + (int)next.Content.Length;
-            if (items is [var first, ..] && (next.Kind, next.How, next.Key) != (first.Kind, first.How, null)) break;
+            var canJoinBatch = items.Count == 0
+                || (next.Kind == items[0].Kind && next.How == items[0].How && next.Key is null);
+            if (!canJoinBatch) break;
             if (bytes > ItemsOrdered.Length || !_waiting.Reader.TryRead(out var item)) break;
             items.Add(item);
             if (item.IsPart || item.Key is not null || item.Kind != GroupItemKind.Said) break;

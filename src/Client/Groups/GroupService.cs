@@ -11,10 +11,10 @@ namespace Ocf.Client;
 /// The node refuses messages when this many bytes, over all groups, are waiting to be ordered.
 /// </param>
 /// <param name="Waiting">How many bytes are waiting now.</param>
-/// <param name="IsBusy">A message would be refused now. The client can try again.</param>
+/// <param name="IsBusy">Whether a message would be refused now. The client can try again.</param>
 public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiting, bool IsBusy)
 {
-    /// <summary>Each level that a message can ask for, and the level by which it is served.</summary>
+    /// <summary>Maps each delivery guarantee that a sender can request to the one that is actually provided.</summary>
     public static IReadOnlyDictionary<GroupSend, GroupSend> Levels { get; } = new Dictionary<GroupSend, GroupSend>
     {
         [GroupSend.Unreliable] = GroupSend.Agreed,
@@ -36,9 +36,9 @@ public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiti
     {
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
-        return await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: GroupServiceTold response }
-            ? new GroupService(
-                response.LargestAtomic, (long)response.MaxWaiting, (long)response.Waiting, response.IsBusy)
-            : throw new NodeUnavailableException(connection.WhyUnanswered);
+        if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupServiceTold response })
+            throw new NodeUnavailableException(connection.WhyUnanswered);
+        return new GroupService(
+            response.LargestAtomic, (long)response.MaxWaiting, (long)response.Waiting, response.IsBusy);
     }
 }

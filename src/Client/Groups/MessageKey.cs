@@ -15,7 +15,7 @@ namespace Ocf.Client;
 /// <param name="Life">The <see cref="Member.Incarnation"/> of that node before the first attempt.</param>
 public sealed record MessageKey(string Text, string Node, ulong Life)
 {
-    /// <summary>A key for the present incarnation of the node. Waits until that node is a member.</summary>
+    /// <summary>Creates a key for the current incarnation of the node. Waits until that node is a member.</summary>
     /// <remarks>Further keys need no request: <c>key with { Text = "order 18" }</c>.</remarks>
     public static async Task<MessageKey> CreateAsync(
         Cluster cluster, string text, CancellationToken cancellation = default)

@@ -11,7 +11,7 @@ public static class QuorumRule
 {
     private const int MaxNodes = 20;
 
-    /// <summary>The smallest sets of nodes that may act by a rule, for <see cref="GroupOptions.QuorumSets"/>.</summary>
+    /// <summary>Returns the minimal sets of nodes that may act, for <see cref="GroupOptions.QuorumSets"/>.</summary>
     /// <param name="nodes">The names of the nodes that the rule looks at; at most 20.</param>
     /// <param name="mayAct">Returns whether the group may act if exactly these nodes have members.</param>
     /// <exception cref="ArgumentException">The rule is not safe, or has more than 64 smallest sets.</exception>
@@ -20,6 +20,8 @@ public static class QuorumRule
     {
         if (nodes.Count is 0 or > MaxNodes || nodes.Distinct().Count() < nodes.Count)
             throw new ArgumentException($"a rule looks at 1 to {MaxNodes} different nodes", nameof(nodes));
+
+        // A set of nodes is a bit mask, in which bit i stands for nodes[i]. So "all - set" is the complement of a set.
         var all = (1 << nodes.Count) - 1;
         var acts = new bool[all + 1];
         for (var set = 0; set <= all; set++) acts[set] = mayAct(NamesOf(set).ToHashSet());
@@ -29,6 +31,7 @@ public static class QuorumRule
             if (acts[set] && acts[all - set])
                 throw Fault($"{Text(set)} and {Text(all - set)} could act in two partitions at once; forbid one");
             var isSmallest = acts[set];
+            // Remove each node of the set in turn. The loop clears the lowest set bit in each step.
             for (var rest = set; rest > 0; rest &= rest - 1)
             {
                 var fewer = set - (1 << BitOperations.TrailingZeroCount(rest));
@@ -40,9 +43,8 @@ public static class QuorumRule
             if (isSmallest) smallest.Add(NamesOf(set));
         }
 
-        return smallest.Count is > 0 and <= Groups.QuorumSets.MaxSets
-            ? smallest
-            : throw Fault($"{smallest.Count} smallest sets of nodes may act; a group takes 1 to 64");
+        if (smallest.Count is > 0 and <= Groups.QuorumSets.MaxSets) return smallest;
+        throw Fault($"{smallest.Count} smallest sets of nodes may act; a group takes 1 to 64");
 
         string[] NamesOf(int set) => [.. nodes.Where((_, index) => (set >> index & 1) == 1)];
 

@@ -1,12 +1,12 @@
 namespace Ocf.Client;
 
 /// <summary>
-/// Limits how long a new member waits for its group's state, and how much it buffers meanwhile. The callback that gives
-/// up may run on any thread.
+/// Limits how long a new member waits for its group's state, and how much it buffers meanwhile. When a limit is
+/// exceeded, <paramref name="giveUp"/> is called with the error message, on any thread.
 /// </summary>
 internal sealed class StateWait(GroupReader reader, GroupOptions options, Action<string> giveUp) : IDisposable
 {
-    // Null unless the member waits. Each step of the transfer has a timer of its own.
+    // Null unless the member is waiting. Each step of the transfer starts a new timer.
     private ITimer? _timer;
 
     /// <summary>
@@ -26,9 +26,10 @@ internal sealed class StateWait(GroupReader reader, GroupOptions options, Action
         if (!reader.IsWaiting) return;
         if (reader.Backlog > options.StateBacklog)
             giveUp(WhyNot($"before more than {options.StateBacklog} bytes of events have waited (StateBacklog)"));
-        _timer ??= options.Time.CreateTimer(
-            why => giveUp($"{why}"), WhyNot($"for {options.StateTimeout.TotalSeconds:0.###} s (StateTimeout)"),
-            options.StateTimeout, Timeout.InfiniteTimeSpan);
+        if (_timer is not null) return;
+        var timeoutMessage = WhyNot($"for {options.StateTimeout.TotalSeconds:0.###} s (StateTimeout)");
+        _timer = options.Time.CreateTimer(
+            why => giveUp($"{why}"), timeoutMessage, options.StateTimeout, Timeout.InfiniteTimeSpan);
     }
 
     public void Dispose() => Pause();

@@ -14,7 +14,7 @@ public sealed class ClusterHealth : IClusterHealth
     /// <summary>
     /// Returns a reporter for a resource. The resource's <c>watch</c> in the cluster file must allow reports.
     /// </summary>
-    /// <param name="resource">Its id; null for the resource whose agent has started this program.</param>
+    /// <param name="resource">The resource's id; null for the resource whose agent started this program.</param>
     /// <remarks>
     /// A program that the resource's agent has started reports about its own instance, so that a late report cannot
     /// harm the next instance. Any other program reports about the instance that currently runs.
@@ -26,8 +26,10 @@ public sealed class ClusterHealth : IClusterHealth
     {
         var own = Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE");
         resource ??= own ?? throw new InvalidOperationException("name the resource: no agent has started this program");
+        // The agent's environment has the fencing token of its instance. Zero means whichever instance is running.
         var given = resource == own ? Environment.GetEnvironmentVariable("OCF_TOKEN") : null;
-        return Of(resource, ulong.TryParse(given, CultureInfo.InvariantCulture, out var token) ? token : 0);
+        var token = ulong.TryParse(given, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
+        return Of(resource, token);
     }
 
     /// <summary>
@@ -36,11 +38,11 @@ public sealed class ClusterHealth : IClusterHealth
     public HealthReporter Of(string resource, ulong token) => new(_link, resource, token);
 
     /// <summary>
-    /// The first failure of a resource since its cleanup or the start of the node, and the latest failures, with their
-    /// evidence. For administrators.
+    /// Returns the first failure of a resource since its cleanup or the start of the node, and the latest failures,
+    /// with their evidence. For administrators.
     /// </summary>
-    /// <param name="resource">Its id.</param>
-    /// <param name="follow">Goes on with every action of the agent and every failure, until it is cancelled.</param>
+    /// <param name="resource">The resource's id.</param>
+    /// <param name="follow">Whether to continue with every later agent action and failure, until cancelled.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="RequestRefusedException">There is no such resource.</exception>
     /// <exception cref="NodeUnavailableException">The node has ended.</exception>

@@ -54,7 +54,8 @@ public sealed class HealthReporter : IHealthReporter
         ResourceHealth health, string reason = "", string evidence = "", CancellationToken cancellation = default)
     {
         var report = new ReportHealth(_resource, _token, health, Cut(reason), Cut(evidence), _instance);
-        return (await AskAsync(report, cancellation).ConfigureAwait(false)).Outcome == HealthOutcome.Accepted;
+        var result = await AskAsync(report, cancellation).ConfigureAwait(false);
+        return result.Outcome == HealthOutcome.Accepted;
     }
 
     /// <summary>
@@ -66,6 +67,7 @@ public sealed class HealthReporter : IHealthReporter
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<HealthReporter> PinAsync(CancellationToken cancellation = default)
     {
+        // A report about instance zero only asks the node which instance is running.
         var question = new ReportHealth(_resource, _token, ResourceHealth.Ok, Reason: "", Evidence: "", Instance: 0);
         var noted = await AskAsync(question, cancellation).ConfigureAwait(false);
         return new HealthReporter(_link, _resource, _token, noted.Instance);

@@ -16,6 +16,8 @@ public sealed class EventFeed : IDisposable
     private readonly ReadyPipe _ready = new();
     private readonly CancellationTokenSource _ending = new();
     private Action<EventFeed, TopicEvent>? _handler;
+
+    // For the latest event: the signal that the client has processed it, and the task that then advances the cursor.
     private TaskCompletionSource? _done;
     private Task _acknowledged = Task.CompletedTask;
 
@@ -23,17 +25,18 @@ public sealed class EventFeed : IDisposable
     private TopicEvent? _pending;
     private TopicEvent? _given;
 
-    // Why no more events come.
+    // The error that ended the subscription. The client receives it in place of the next event.
     private Exception? _fault;
 
     internal EventFeed(EventInbox inbox, TopicReading reading, Action<EventFeed, TopicEvent>? handler)
     {
-        (_inbox, _handler) = (inbox, handler);
+        _inbox = inbox;
+        _handler = handler;
         var ending = _ending.Token;
         _ = Task.Run(() => FetchAsync(reading, ending), ending);
     }
 
-    /// <summary>For poll and select only: it is readable exactly while an event, or the end, waits.</summary>
+    /// <summary>For poll and select only. It is readable exactly while an event or the final error waits.</summary>
     public SafeHandle Descriptor => _ready.Descriptor;
 
     internal bool IsOver { get; private set; }
@@ -43,20 +46,21 @@ public sealed class EventFeed : IDisposable
     internal bool IsReady => !IsOver && (_pending is not null || _fault is not null);
 
     /// <summary>Replaces the handler, which must call <see cref="Done"/>, at once or later.</summary>
-    /// <param name="handler">Null: events wait for <see cref="Get"/>, or for another handler.</param>
-    /// <returns>The handler until now.</returns>
+    /// <param name="handler">The new handler. If null, events wait for <see cref="Get"/> or a later handler.</param>
+    /// <returns>The previous handler.</returns>
     public Action<EventFeed, TopicEvent>? SetHandler(Action<EventFeed, TopicEvent>? handler)
     {
         lock (_inbox.Gate)
         {
             ObjectDisposedException.ThrowIf(IsOver, this);
-            (handler, _handler) = (_handler, handler);
+            var previous = _handler;
+            _handler = handler;
             OnChanged();
-            return handler;
+            return previous;
         }
     }
 
-    /// <summary>The next event; null if none has come in time.</summary>
+    /// <summary>Waits for the next event. Returns null if none arrives in time.</summary>
     /// <param name="timeout">Zero does not wait, and a negative time waits for ever.</param>
     /// <exception cref="InvalidOperationException">The feed has a handler.</exception>
     /// <exception cref="ObjectDisposedException">The subscription has ended, perhaps during the wait.</exception>
@@ -81,7 +85,7 @@ public sealed class EventFeed : IDisposable
     /// <summary>
     /// Marks the event as processed. This advances the cursor, if there is one, unless the subscription has ended.
     /// </summary>
-    /// <exception cref="ArgumentException">This feed has not given the event, or it is done already.</exception>
+    /// <exception cref="ArgumentException">The event is not from this feed, or is already marked.</exception>
     public void Done(TopicEvent given)
     {
         lock (_inbox.Gate)
@@ -128,6 +132,7 @@ public sealed class EventFeed : IDisposable
         }
     }
 
+    /// <summary>Hands out the pending event. If there is none, ends the feed and throws its final error.</summary>
     private TopicEvent Take()
     {
         if (_pending is not { } next)
@@ -158,8 +163,10 @@ public sealed class EventFeed : IDisposable
         _inbox.OnChanged();
     }
 
+    /// <summary>Fetches one event at a time, each after the client has finished the previous one.</summary>
     private async Task FetchAsync(TopicReading reading, CancellationToken ending)
     {
+        // The events end without an exception only when the node leaves the cluster.
         Exception fault = new NodeUnavailableException("this node leaves the cluster");
         try
         {
@@ -180,7 +187,7 @@ public sealed class EventFeed : IDisposable
         }
         catch (Exception other)
         {
-            fault = other; // The client gets it in the place of the next event.
+            fault = other;
         }
 
         lock (_inbox.Gate)

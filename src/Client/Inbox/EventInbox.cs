@@ -14,7 +14,7 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
     private readonly ReadyPipe _ready = new();
     private bool _isDisposed;
 
-    /// <summary>The newest protocol level that this library speaks. No node is asked.</summary>
+    /// <summary>The newest protocol level that this library supports. The node is not contacted.</summary>
     public static int Version => ProtocolLevel.Newest;
 
     /// <summary>For poll and select only: it is readable exactly while <see cref="HandlePending"/> has work.</summary>
@@ -23,13 +23,13 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
     /// <summary>Guards this inbox and its feeds, and is pulsed with each change.</summary>
     internal object Gate { get; } = new();
 
-    /// <summary>Is held while a handler runs, and is taken before the <see cref="Gate"/>.</summary>
+    /// <summary>Held while a handler runs. It must be acquired before the <see cref="Gate"/>.</summary>
     internal Lock Handling { get; } = new();
 
-    /// <summary>Subscribes to a topic. No event is missed that is published after the task has ended.</summary>
-    /// <param name="topic">Its name.</param>
+    /// <summary>Subscribes to a topic. Every event that is published after the task completes is received.</summary>
+    /// <param name="topic">The name of the topic.</param>
     /// <param name="handler">See <see cref="EventFeed.SetHandler"/>.</param>
-    /// <param name="wanted">Null for all new events.</param>
+    /// <param name="wanted">Which events to read; null for all new events.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     /// <exception cref="RequestRefusedException">The name is wrong, or this user may not read the topic.</exception>
     public async Task<EventFeed> SubscribeAsync(
@@ -45,14 +45,18 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
         }
     }
 
-    /// <summary>Calls the handler of each feed that has an event, once, and waits for no event.</summary>
+    /// <summary>Calls the handler of each feed that has an event, once. Does not wait for events.</summary>
     /// <returns>How many handlers were called.</returns>
     /// <exception cref="NodeUnavailableException">See <see cref="EventFeed.Get"/>.</exception>
     public int HandlePending()
     {
         EventFeed[] feeds;
         lock (Gate) feeds = [.. _feeds];
-        return feeds.Count(feed => feed.Handle());
+        var handled = 0;
+        foreach (var feed in feeds)
+            if (feed.Handle())
+                handled++;
+        return handled;
     }
 
     /// <summary>Runs handlers on this thread until no feed with a handler is left.</summary>
@@ -90,13 +94,17 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
         Monitor.PulseAll(Gate);
     }
 
+    /// <summary>Blocks until a handler can run. Returns false once no feed has a handler.</summary>
     private bool WaitForWork()
     {
         lock (Gate)
         {
             while (_feeds.Exists(feed => feed.HasHandler))
+            {
                 if (_feeds.Exists(feed => feed is { HasHandler: true, IsReady: true })) return true;
-                else Monitor.Wait(Gate);
+                Monitor.Wait(Gate);
+            }
+
             return false;
         }
     }

@@ -4,8 +4,8 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// Locks for clients on all nodes (paper 4.5). A client has a lock until it releases it, dies, or loses its node. The
-/// locks of a lost node are free only when that node is known to be off.
+/// The distributed lock service (paper 4.5). A client holds a lock until it releases it, dies, or loses its node. The
+/// locks of a lost node become free only when that node is known to be off.
 /// </summary>
 public sealed class ClusterLocks : LockScope, IClusterLocks
 {
@@ -24,10 +24,10 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
 
     /// <summary>Opens a lockspace, and creates it if no client has it open.</summary>
     /// <param name="name">1 to 64 bytes.</param>
-    /// <param name="options">Its rules; null for the usual ones.</param>
-    /// <param name="isNew">The lockspace must not exist yet.</param>
+    /// <param name="options">The rules of the lockspace; null for the defaults.</param>
+    /// <param name="isNew">Whether to refuse the request if the lockspace already exists.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
-    /// <exception cref="RequestRefusedException">It exists with other rules, or was to be new.</exception>
+    /// <exception cref="RequestRefusedException">The lockspace has other rules, or had to be new.</exception>
     public async Task<Lockspace> OpenSpaceAsync(
         string name, LockspaceOptions? options = null, bool isNew = false, CancellationToken cancellation = default)
     {
@@ -36,14 +36,14 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.ValueLength, LockLimits.Value);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Masters.Count, LockLimits.Masters);
         var rules = new LockspaceRules(options.ValueLength, options.IsFair, options.IsRestricted, options.Masters);
-        return await OpenAsync(
-            new OpenLockspace(name, rules, isNew, IsAdministrator: false, LockOptions.Default.Program), cancellation)
-            .ConfigureAwait(false) ?? throw new UnreachableException();
+        var request = new OpenLockspace(name, rules, isNew, IsAdministrator: false, LockOptions.Default.Program);
+        // A request with rules creates a missing lockspace, so the result is never null.
+        return await OpenAsync(request, cancellation).ConfigureAwait(false) ?? throw new UnreachableException();
     }
 
     /// <summary>Opens a lockspace that exists, whatever its rules are.</summary>
     /// <param name="name">1 to 64 bytes.</param>
-    /// <param name="asAdministrator">A restricted lockspace needs that, and a user that may administer.</param>
+    /// <param name="asAdministrator">Required for a restricted lockspace. The user must be an administrator.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     /// <returns>Null if it does not exist.</returns>
     public Task<Lockspace?> TryOpenSpaceAsync(
@@ -52,8 +52,8 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
             new OpenLockspace(name, Rules: null, IsNew: false, asAdministrator, LockOptions.Default.Program),
             cancellation);
 
-    /// <summary>The locks that clients on all nodes have or want, in the order of their names.</summary>
-    /// <param name="name">Only those of that name, in any lockspace; null for all.</param>
+    /// <summary>Lists the locks that clients on all nodes hold or wait for, ordered by name.</summary>
+    /// <param name="name">Lists only the locks with this name, in any lockspace; null for all locks.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<LockList> ListAsync(string? name = null, CancellationToken cancellation = default) =>
         FindAsync(new LockFilter(Name: name ?? ""), cancellation);
@@ -63,7 +63,8 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     {
         var all = new List<LockEntry>();
         using var connection = await Link.ConnectAsync(cancellation).ConfigureAwait(false);
-        for (var after = ""; ;)
+        var after = "";
+        while (true)
         {
             await connection.AskAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: LocksListed response })
@@ -91,6 +92,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         return new(node.RetryAsync(ConnectOnceAsync, limit, cancellation));
     }
 
+    /// <summary>Reuses the shared connection, or opens a new one if it has closed.</summary>
     private async Task<LockLine> ConnectOnceAsync(CancellationToken cancellation)
     {
         await _connecting.WaitAsync(cancellation).ConfigureAwait(false);
@@ -99,7 +101,8 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
             if (_line?.TryUse() == true) return _line;
             var connection = await Link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
             connection.LendReader();
-            return _line = new LockLine(connection);
+            _line = new LockLine(connection);
+            return _line;
         }
         finally
         {
@@ -107,6 +110,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         }
     }
 
+    /// <summary>Opens a lockspace, retrying until that succeeds. Returns null if the lockspace is not found.</summary>
     private async Task<Lockspace?> OpenAsync(OpenLockspace open, CancellationToken cancellation)
     {
         TextLimit.Check(open.Name, LockLimits.Space, "the name of a lockspace", "name");

@@ -3,7 +3,7 @@ using Ocf.Locks;
 
 namespace Ocf.Client;
 
-/// <inheritdoc/>
+/// <summary>Implements a distributed semaphore. Each permit is a <see cref="Hold"/>.</summary>
 internal sealed class ClusterSemaphore(ElectionLines lines, string name, int limit) : IClusterSemaphore
 {
     /// <summary>
@@ -16,8 +16,9 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
         for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
             await ClientEnvironment.DelayAsync(pause, cancellation).ConfigureAwait(false);
-            if (await Hold.TryPermitAsync(lines, NewRequest(), waited: default, cancellation).ConfigureAwait(false)
-                is { } hold) return hold;
+            var hold = await Hold.TryPermitAsync(lines, NewRequest(), waited: default, cancellation)
+                .ConfigureAwait(false);
+            if (hold is not null) return hold;
         }
     }
 
@@ -25,6 +26,7 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(wait, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(wait, TakeLock.MaxPatience);
+        // The first timeout ends the wait for other clients. The second also ends the wait for the cluster's answer.
         using var waited = new CancellationTokenSource(wait, ClientEnvironment.Time);
         using var over = ClientEnvironment.CreateLinkedSource(cancellation);
         over.CancelAfter(wait == TimeSpan.Zero ? CommitTimeout : wait + LockScope.Overtime);
@@ -43,7 +45,11 @@ internal sealed class ClusterSemaphore(ElectionLines lines, string name, int lim
             cancellation.ThrowIfCancellationRequested();
             // Connect once more to surface the error, so that a wrong socket path does not look like a busy semaphore.
             if (!lines.Link.Node.IsKnown)
-                (await lines.Link.ConnectAsync(cancellation).ConfigureAwait(false)).Dispose();
+            {
+                var connection = await lines.Link.ConnectAsync(cancellation).ConfigureAwait(false);
+                connection.Dispose();
+            }
+
             return null;
         }
     }

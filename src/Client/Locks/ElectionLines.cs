@@ -2,7 +2,11 @@ using Ocf.Hosting;
 
 namespace Ocf.Client;
 
-/// <summary>The connections that the candidates and leaders of one <see cref="Cluster"/> share.</summary>
+/// <summary>
+/// A pool of connections to the node, shared by the <see cref="Hold"/> objects of one <see cref="Cluster"/>, such as
+/// election candidates and semaphore permits. The node limits the open calls on a connection, so the pool opens another
+/// one when all are full.
+/// </summary>
 internal sealed class ElectionLines(INodeLink link)
 {
     private readonly Dictionary<LockLine, int> _reserved = [];

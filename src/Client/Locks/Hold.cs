@@ -20,10 +20,15 @@ public sealed class Hold : IHold
     private readonly LockLine _line;
     private readonly string _key;
     private readonly CancellationTokenSource _lost;
+
+    // Completed by the answer that grants or ends the request, or with null if the connection ends.
     private readonly TaskCompletionSource<ClientTold?> _decided =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    // Completed when the release has finished or timed out.
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    // Completed when the node reports that the request waits behind other clients.
     private readonly TaskCompletionSource _queued = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _call;
     private bool _isDisposed;
@@ -56,6 +61,7 @@ public sealed class Hold : IHold
     /// <summary>When its lease runs out, as <see cref="Environment.TickCount64"/>; null without a lease.</summary>
     internal long? ValidUntil { get; private set; }
 
+    /// <summary>Called whenever <see cref="ValidUntil"/> is set.</summary>
     internal Action? Renewed { get; set; }
 
     /// <summary>
@@ -87,7 +93,8 @@ public sealed class Hold : IHold
     /// </param>
     internal Hold With(Task renewing, Func<Task> giveBack)
     {
-        (_renewing, _giveBack) = (renewing, giveBack);
+        _renewing = renewing;
+        _giveBack = giveBack;
         return this;
     }
 
@@ -99,6 +106,7 @@ public sealed class Hold : IHold
         Renewed?.Invoke();
     }
 
+    /// <summary>Acquires a leadership or an ephemeral entry, retrying until it is granted or refused.</summary>
     internal static async Task<Hold> AcquireAsync(ElectionLines lines, HoldEntry entry, CancellationToken cancellation)
     {
         TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
@@ -111,13 +119,13 @@ public sealed class Hold : IHold
             var hold = new Hold(lines, line, entry.Key);
             try
             {
-                // Retry otherwise: a candidate is dropped from the queue while its node is out of the view, or if the
-                // queue is full.
+                // A failed attempt is retried: a candidate is dropped from the queue while its node is out of the
+                // view, or if the queue is full.
                 if (await hold.TryAcquireAsync(entry, waited: default, cancellation).ConfigureAwait(false)) return hold;
             }
             catch (RequestRefusedException) when (mayBeLeftover)
             {
-                // After a restart of the node, the request can reach the log before the end of the old entry does.
+                // Retry once. After a node restart, the request can reach the log before the old entry's removal does.
                 mayBeLeftover = false;
             }
         }
@@ -137,7 +145,7 @@ public sealed class Hold : IHold
         return await hold.TryAcquireAsync(permit, waited, cancellation).ConfigureAwait(false) ? hold : null;
     }
 
-    /// <summary>Why a request cannot succeed if it is sent again; null if it may.</summary>
+    /// <summary>Returns why a request has failed permanently, or null if a retry may succeed.</summary>
     private static string? RefusalOf(ClientRequest request, StateOutcome outcome) => outcome switch
     {
         StateOutcome.Held => "it exists already",
@@ -153,7 +161,8 @@ public sealed class Hold : IHold
         {
             _call = (await _line.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
             if (waited.CanBeCanceled && await TryGiveUpAsync(waited, cancellation).ConfigureAwait(false)) return false;
-            var answer = Connection.Accept(await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false))?.Answer;
+            var decision = await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false);
+            var answer = Connection.Accept(decision)?.Answer;
             if (answer is HoldTold { State: HoldState.Ended } response
                 && RefusalOf(request, response.Outcome) is { } why)
                 throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
@@ -196,6 +205,8 @@ public sealed class Hold : IHold
         _decided.TrySetResult(response);
     }
 
+    /// <summary>Ends the call, and returns the connection to the pool.</summary>
+    /// <param name="wasHeld">Whether this hold has an entry in the replicated state, whose removal is awaited.</param>
     private async Task EndAsync(bool wasHeld)
     {
         if (wasHeld && _giveBack is not null) await _giveBack().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -212,14 +223,16 @@ public sealed class Hold : IHold
     private async Task UntilGoneAsync()
     {
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var watch = await _line.AskAsync(
-            new ReadState(_key, IsPrefix: false, IsNewest: false, IsWatch: true, After: 0),
-            response =>
-        {
-            if (response?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
-                gone.TrySetResult();
-        }).ConfigureAwait(false);
+        var request = new ReadState(_key, IsPrefix: false, IsNewest: false, IsWatch: true, After: 0);
+        var watch = await _line.AskAsync(request, OnStateChanged).ConfigureAwait(false);
         await gone.Task.ConfigureAwait(false);
         await _line.EndAsync(watch.Number).ConfigureAwait(false);
+
+        void OnStateChanged(ClientTold? response)
+        {
+            // Any other answer means that the watch has ended. The token is the revision that created the entry.
+            if (response?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
+                gone.TrySetResult();
+        }
     }
 }

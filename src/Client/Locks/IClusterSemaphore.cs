@@ -6,11 +6,11 @@ namespace Ocf.Client;
 /// </summary>
 public interface IClusterSemaphore
 {
-    /// <summary>Waits for a permit, which the disposal of the result gives back.</summary>
+    /// <summary>Waits for a permit. Disposing the result releases the permit.</summary>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     Task<IHold> AcquireAsync(CancellationToken cancellation = default);
 
-    /// <summary>Takes a permit if one is free, or becomes free in time.</summary>
+    /// <summary>Acquires a permit if one is free, or becomes free in time.</summary>
     /// <param name="wait">
     /// How long to wait, at most a day. Zero does not wait for other clients, but up to 3 s for the cluster.
     /// </param>

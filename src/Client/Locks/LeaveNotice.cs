@@ -4,9 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Client;
 
 /// <summary>
-/// Delays the leave of the local node until this object is disposed, using the connection of a lock or leadership. A
-/// leaving node revokes those, and the next holder gets them a moment later, which is too soon for a running command to
-/// shut down cleanly.
+/// Notifies the holder of a lock or leadership that the local node is leaving the cluster, and delays the leave until
+/// this object is disposed. Otherwise the node would revoke the lock and the next holder would get it a moment later,
+/// which is too soon for a running command to shut down cleanly. It shares the connection of the lock.
 /// </summary>
 internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
 {
@@ -22,13 +22,7 @@ internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
     /// </summary>
     public async Task BeginAsync(string program, CancellationToken cancellation)
     {
-        var call = await line.AskAsync(new WatchLeave(program), response =>
-        {
-            if (response?.Answer is not LeaveStepTold step) return;
-            if (step.Step is LeaveStep.Start or LeaveStep.Completed)
-                _ = ClientEnvironment.WatchCallbacks(_leaving.CancelAsync());
-            if (step.Step == LeaveStep.Validate) _steps.Writer.TryWrite(step);
-        }).ConfigureAwait(false);
+        var call = await line.AskAsync(new WatchLeave(program), OnLeaveStep).ConfigureAwait(false);
         _call = call.Number;
         _ = AgreeAsync();
         await ((Task)call.First).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -40,6 +34,15 @@ internal sealed class LeaveNotice(LockLine line) : IAsyncDisposable
         return line.EndAsync(_call);
     }
 
+    private void OnLeaveStep(ClientTold? response)
+    {
+        if (response?.Answer is not LeaveStepTold step) return;
+        if (step.Step is LeaveStep.Start or LeaveStep.Completed)
+            _ = ClientEnvironment.WatchCallbacks(_leaving.CancelAsync());
+        if (step.Step == LeaveStep.Validate) _steps.Writer.TryWrite(step);
+    }
+
+    /// <summary>Approves each validation step, so that this client never vetoes the leave.</summary>
     private async Task AgreeAsync()
     {
         await foreach (var step in _steps.Reader.ReadAllAsync().ConfigureAwait(false))

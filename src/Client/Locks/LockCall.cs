@@ -3,7 +3,10 @@ using Ocf.Locks;
 
 namespace Ocf.Client;
 
-/// <summary>One request on a <see cref="LockLine"/>.</summary>
+/// <summary>
+/// An open request on a <see cref="LockLine"/>. The requester awaits its first answer, and an optional listener
+/// receives every answer.
+/// </summary>
 internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
 {
     private readonly TaskCompletionSource<ClientTold?> _first = new();
@@ -20,10 +23,10 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     /// <summary>The first answer; null if the connection ends before it.</summary>
     public Task<ClientTold?> First => _first.Task;
 
-    /// <summary>The outcome in an answer. Without an answer it is <see cref="LockOutcome.Lost"/>.</summary>
+    /// <summary>Returns the outcome in an answer, or <see cref="LockOutcome.Lost"/> if there is no answer.</summary>
     /// <param name="response">The answer.</param>
     /// <param name="name">The name of the lock or lockspace, for error messages.</param>
-    /// <exception cref="Exception">The outcome is one that is an error for every kind of request.</exception>
+    /// <exception cref="Exception">The outcome is an error for every kind of request, such as a deadlock.</exception>
     public static LockOutcome OutcomeOf(ClientTold? response, string name)
     {
         if (response is null or { Status: ClientStatus.Lost }) return LockOutcome.Lost;

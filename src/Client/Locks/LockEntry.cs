@@ -4,14 +4,14 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>A lock that a client holds or waits for.</summary>
-/// <param name="Name">Its name.</param>
+/// <param name="Name">The name of the lock.</param>
 /// <param name="Node">The node of the client.</param>
 /// <param name="Program">The client's name and process.</param>
 /// <param name="Mode">The granted mode, or null if none is granted yet.</param>
 /// <param name="Wanted">The mode that the client waits for, or null.</param>
 /// <param name="Token">See <see cref="LockHold.Token"/>.</param>
-/// <param name="Waits">How long it has waited. For the victim of a deadlock, how long ago it was refused.</param>
-/// <param name="Owner">The transaction for which the client takes it, or empty.</param>
+/// <param name="Waits">How long the client has waited. For a deadlock victim, how long ago it was refused.</param>
+/// <param name="Owner">The transaction for which the client acquires the lock, or empty.</param>
 public sealed record LockEntry(
     string Name,
     string Node,
@@ -37,13 +37,13 @@ public sealed record LockEntry(
     /// <summary>The master node, which grants this lock.</summary>
     public string Master { get; init; } = "";
 
-    /// <summary>The value that its client has read or left; empty in a restricted lockspace.</summary>
+    /// <summary>The lock's value, as its client last read or wrote it; empty in a restricted lockspace.</summary>
     public string Value => Encoding.UTF8.GetString(ValueBytes.Span);
 
     /// <summary>The value as bytes, for a value that is not text.</summary>
     public ReadOnlyMemory<byte> ValueBytes { get; init; }
 
-    /// <summary>The part of the name that it covers; null for all of it.</summary>
+    /// <summary>The range that a range lock covers; null if the lock covers everything under its name.</summary>
     public LockRange? Range { get; init; }
 
     /// <summary>For the victim of a deadlock, the transactions that waited for each other.</summary>
@@ -54,9 +54,11 @@ public sealed record LockEntry(
         Name == other.Name && Space == other.Space && Parents.SequenceEqual(other.Parents);
 
     /// <summary>Whether the mode of this lock keeps the other one waiting.</summary>
-    public bool Blocks(LockEntry other) =>
-        other.Wanted is { } wanted && Mode?.Allows(wanted) == false && HasNameOf(other) && other != this
-        && LockRange.Compete(Range, other.Range);
+    public bool Blocks(LockEntry other)
+    {
+        var modesConflict = other.Wanted is { } wanted && Mode?.Allows(wanted) == false;
+        return modesConflict && HasNameOf(other) && other != this && LockRange.Compete(Range, other.Range);
+    }
 
     internal static LockEntry Of(LockSeen seen)
     {
@@ -65,15 +67,23 @@ public sealed record LockEntry(
             path is [.., var name] ? name : "", seen.Node, seen.Text, seen.Mode, seen.Wanted, seen.Token, seen.Waits,
             seen.Owner)
         {
-            Space = space, Parents = [.. path.SkipLast(1)], Number = seen.Number, IsOrphan = seen.IsOrphan,
-            Master = seen.Master, ValueBytes = seen.Value.Content.Bytes, Range = seen.Range, Cycle = seen.Cycle,
+            Space = space,
+            Parents = [.. path.SkipLast(1)],
+            Number = seen.Number,
+            IsOrphan = seen.IsOrphan,
+            Master = seen.Master,
+            ValueBytes = seen.Value.Content.Bytes,
+            Range = seen.Range,
+            Cycle = seen.Cycle,
         };
     }
 }
 
 /// <summary>The locks of a cluster.</summary>
-/// <param name="Entries">In the order of their names.</param>
-/// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
-/// <param name="IsTooEarly">No lock is granted before all nodes have been members at once, with this release.</param>
+/// <param name="Entries">The locks, ordered by name.</param>
+/// <param name="AwaitedNodes">Lost nodes that must be known to be off before any lock is granted.</param>
+/// <param name="IsTooEarly">
+/// Whether no lock is granted yet, because all nodes must first be members at the same time and run this release.
+/// </param>
 public sealed record LockList(
     IReadOnlyList<LockEntry> Entries, IReadOnlyList<string> AwaitedNodes, bool IsTooEarly = false);

@@ -6,7 +6,7 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// A lock that this client has, until it releases it with <see cref="DisposeAsync"/>, dies, or loses its node.
+/// A lock that this client holds, until it releases it with <see cref="DisposeAsync"/>, dies, or loses its node.
 /// </summary>
 public sealed class LockHold : ILockHold
 {
@@ -50,7 +50,7 @@ public sealed class LockHold : ILockHold
     /// </summary>
     public ulong Token => _grant.Token;
 
-    /// <summary>The short text that the last writer has left, as of when the lock was granted.</summary>
+    /// <summary>The short text that the last writer stored in the lock, as of when the lock was granted.</summary>
     public string Value => _grant.Value.Text;
 
     /// <summary>The value as bytes, for a value that is not text.</summary>
@@ -86,18 +86,18 @@ public sealed class LockHold : ILockHold
 
     internal LockLine Line { get; }
 
-    /// <summary>The call that lasts as long as the lock.</summary>
+    /// <summary>The number of the call that requested the lock. It stays open, and identifies the lock.</summary>
     internal ulong Call { get; private set; }
 
-    /// <summary>A lock below this one has been asked for.</summary>
+    /// <summary>Whether a child of this lock was ever requested.</summary>
     internal bool MayHaveChildren { get; set; }
 
-    /// <summary>The options with this lock as their <see cref="LockOptions.Parent"/>.</summary>
+    /// <summary>Returns the options with this lock as their <see cref="LockOptions.Parent"/>.</summary>
     public LockOptions AsParent(LockOptions? options = null) => (options ?? LockOptions.Default) with { Parent = this };
 
     /// <summary>
-    /// Changes the mode, and may leave a value to others. While this waits, the client may rely only on what both modes
-    /// allow.
+    /// Changes the mode, and optionally stores a value for later holders. While this waits, the client may rely only on
+    /// what both modes allow.
     /// </summary>
     /// <param name="mode">The new mode.</param>
     /// <param name="value">
@@ -109,7 +109,7 @@ public sealed class LockHold : ILockHold
     /// <param name="cancellation">Ends the wait, unless the conversion is granted first.</param>
     /// <returns>False if others did not allow it in time. <see cref="Mode"/> says what the client has then.</returns>
     /// <exception cref="DeadlockException">Another reader wants to write too. One of them has to release.</exception>
-    /// <exception cref="RequestRefusedException">The request makes no sense, or another is under way.</exception>
+    /// <exception cref="RequestRefusedException">The request is invalid, or another one is in progress.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
     public Task<bool> ConvertAsync(
         LockMode mode, string? value = null, TimeSpan? wait = null, LockFlags flags = LockFlags.None,
@@ -131,20 +131,24 @@ public sealed class LockHold : ILockHold
             throw new ArgumentException($"a value has at most {LockLimits.Value} bytes", nameof(value));
         CheckKnown(mode, flags);
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
-        var call = _conversion = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
+        var call = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
+        _conversion = call;
         await ((Task)call.First).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // If the caller has cancelled, ask the node to withdraw the conversion. Its answer says which came first.
         if (!call.First.IsCompleted) await Line.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
         var outcome = LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
         if (outcome == LockOutcome.Cancelled) throw new OperationCanceledException(cancellation);
-        if (outcome is not (LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound))
-            return outcome == LockOutcome.Granted;
+        var isLost = outcome is LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound;
+        if (!isLost) return outcome == LockOutcome.Granted;
         // Release the lock: if only the answer was lost, the client cannot know which mode it holds.
         await DisposeAsync().ConfigureAwait(false);
         throw new NodeUnavailableException(Line.WhyFrozen ?? $"'{Name}' is lost");
     }
 
     /// <summary>Releases the lock, or the locks below it, or both.</summary>
-    /// <exception cref="RequestRefusedException">It is to be released alone, and has children or waits.</exception>
+    /// <exception cref="RequestRefusedException">
+    /// The scope is this lock alone, but the lock has children or is waiting.
+    /// </exception>
     public async Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone)
     {
         if (!Enum.IsDefined(scope)) throw new ArgumentOutOfRangeException(nameof(scope));
@@ -240,9 +244,12 @@ public sealed class LockHold : ILockHold
     private async Task EndAsync()
     {
         var isAlone = Token > 0 && !MayHaveChildren && _conversion is null or { First.IsCompleted: true };
-        if (isAlone && await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false)
-            is { Answer: LockTold { Outcome: LockOutcome.Done } })
-            return;
+        if (isAlone)
+        {
+            var response = await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
+            if (response is { Answer: LockTold { Outcome: LockOutcome.Done } }) return;
+        }
+
         await Line.EndAsync(Call).ConfigureAwait(false);
         // Ending a call has no answer, so send a release, which finds no lock, to get a confirmation.
         await AskToReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
@@ -255,6 +262,7 @@ public sealed class LockHold : ILockHold
         return await call.First.ConfigureAwait(false);
     }
 
+    /// <summary>Handles an answer on the lock's own call: a grant, a notice of a waiter, or the lock's end.</summary>
     private void OnAnswer(ClientTold? response)
     {
         switch (response?.Answer)

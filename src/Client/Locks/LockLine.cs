@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// <summary>
 /// A multiplexed connection to the node. It carries either all locks of a <see cref="ClusterLocks"/>, so that one lock
 /// can name another as its parent, or several candidates of elections. To save thread switches, a requesting thread may
-/// read its own answer (in place). The connection is closed after a second without use.
+/// borrow the socket's reader and read its own answer ("in place"). The connection closes after a second without use.
 /// </summary>
 internal sealed class LockLine
 {
@@ -21,7 +21,7 @@ internal sealed class LockLine
     private readonly Connection _connection;
     private readonly Dictionary<ulong, LockCall> _calls = [];
 
-    // The node takes calls only in the order of their numbers.
+    // Held from numbering a call until it is written, because the node accepts calls only in ascending order.
     private readonly SemaphoreSlim _writing = new(1);
     private ulong _last;
     private bool _isUsed = true;
@@ -41,18 +41,22 @@ internal sealed class LockLine
 
     public Connection Connection => _connection;
 
-    /// <summary>The error for a line that was ended because its node is frozen; else null.</summary>
+    /// <summary>The error message if the connection was ended because its node is frozen; otherwise null.</summary>
     public string? WhyFrozen => _connection.IsFrozen ? _connection.WhyUnanswered : null;
 
-    /// <summary>Keeps the line open for a request that follows.</summary>
+    /// <summary>Marks the connection as used, so that it stays open for a request that follows.</summary>
     /// <returns>False if it is closed.</returns>
     public bool TryUse()
     {
-        lock (_calls) return _isUsed = !_isOver;
+        lock (_calls)
+        {
+            _isUsed = !_isOver;
+            return _isUsed;
+        }
     }
 
     /// <summary>Sends a request.</summary>
-    /// <param name="request">What the client wants.</param>
+    /// <param name="request">The request to send.</param>
     /// <param name="listener">
     /// Receives each answer in order, and null if the connection ends. It must not block.
     /// </param>
@@ -127,7 +131,7 @@ internal sealed class LockLine
         }
         catch (ObjectDisposedException)
         {
-            // The connection has ended, and all calls are told so.
+            // The connection has ended. The receive loop aborts all open calls.
         }
     }
 
@@ -143,11 +147,14 @@ internal sealed class LockLine
         }
     }
 
+    /// <summary>The receive loop. Dispatches each answer to its call, and aborts all calls at the end.</summary>
+    /// <param name="next">The read of the next answer, which has already been started.</param>
     private async Task ListenAsync(Task<ClientTold?> next)
     {
         while (await next.ConfigureAwait(false) is { } response)
         {
             LockCall? call;
+            // Call zero means that an older node could not decode a request. Blame the first call that it cannot know.
             if (response.Call == 0)
                 lock (_calls)
                     response = response with { Call = _calls.FirstOrDefault(each => each.Value.IsOfThisRelease).Key };
@@ -159,7 +166,7 @@ internal sealed class LockLine
             if (call is null || !isFirst) continue;
             // Never run another call's continuation on a thread that reads in place, which may hold a monitor or be
             // awaited by that continuation.
-            if (next.IsCompleted || _inPlace is { } asking && asking != call)
+            if (next.IsCompleted || (_inPlace is { } asking && asking != call))
             {
                 _ = Task.Run(() => call.Complete(response));
                 continue;
@@ -189,7 +196,8 @@ internal sealed class LockLine
             await ClientEnvironment.DelayAsync(Rest).ConfigureAwait(false);
             lock (_calls)
             {
-                _isOver = _isOver || _calls.Count == 0 && !_isUsed;
+                var isIdle = _calls.Count == 0 && !_isUsed;
+                if (isIdle) _isOver = true;
                 _isUsed = false;
             }
         }

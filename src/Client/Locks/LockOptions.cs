@@ -7,13 +7,12 @@ public sealed record LockOptions
 {
     internal static LockOptions Default { get; } = new();
 
-    /// <summary>What others can read about this client; a longer text is cut.</summary>
-    public string Program { get; init; } =
-        ClientEnvironment.ProgramName;
+    /// <summary>The description of this client that others see in lock listings. A long text is truncated.</summary>
+    public string Program { get; init; } = ClientEnvironment.ProgramName;
 
     /// <summary>
-    /// The transaction for which the client takes the lock. If owners wait for each other in a cycle, one of them
-    /// gets a <see cref="DeadlockException"/>. Empty: the lock is left out of that search.
+    /// The transaction for which the client acquires the lock. If owners wait for each other in a cycle, one of them
+    /// gets a <see cref="DeadlockException"/>. If empty, the lock is left out of this deadlock detection.
     /// </summary>
     public string Owner { get; init; } = "";
 
@@ -28,7 +27,7 @@ public sealed record LockOptions
     /// </summary>
     public ulong Signal { get; init; }
 
-    /// <summary>How the request deviates from the usual rules.</summary>
+    /// <summary>Flags that change the default locking rules for this request.</summary>
     public LockFlags Flags { get; init; }
 
     /// <summary>
@@ -37,7 +36,7 @@ public sealed record LockOptions
     /// </summary>
     public LockHold? Parent { get; init; }
 
-    /// <summary>The part of the name that the lock covers; null for all of it.</summary>
+    /// <summary>The range that a range lock covers; null to lock everything under the name.</summary>
     public LockRange? Range { get; init; }
 
     /// <summary>

@@ -21,7 +21,7 @@ public abstract class LockScope : ILockScope
 
     private protected abstract INodeLink Link { get; }
 
-    /// <summary>The connections of semaphores.</summary>
+    /// <summary>The pool of connections that semaphores use.</summary>
     private protected abstract ElectionLines Lines { get; }
 
     /// <summary>
@@ -38,29 +38,30 @@ public abstract class LockScope : ILockScope
         if (SessionLimits.ObjectionToName(name) is { } why) throw new ArgumentException(why, nameof(name));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, HoldPermit.MaxLine);
-        return new ClusterSemaphore(Lines, Root is null ? name : StateTopic.PrefixOf(Root.Name) + name, limit);
+        var qualifiedName = Root is null ? name : StateTopic.PrefixOf(Root.Name) + name;
+        return new ClusterSemaphore(Lines, qualifiedName, limit);
     }
 
     /// <summary>Acquires a lock, waiting until the current holders allow it.</summary>
     /// <param name="name">
     /// The lock's name. A lock does not have to be created first. <see cref="LockName.Of"/> makes a name from bytes.
     /// </param>
-    /// <param name="mode">What this client does with it, and what the others may do meanwhile.</param>
+    /// <param name="mode">The lock mode, which decides what other clients may hold at the same time.</param>
     /// <param name="options">Further options, or null for the defaults.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="DeadlockException">The client would wait for ever.</exception>
-    /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
+    /// <exception cref="RequestRefusedException">The options are invalid, or the parent is gone.</exception>
     /// <exception cref="NodeUnavailableException">No node answers, or the parent or lockspace is lost.</exception>
-    /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
+    /// <exception cref="TooManyLocksException">The node has reached its limit of locks.</exception>
     public async Task<LockHold> AcquireAsync(
         string name, LockMode mode = LockMode.Exclusive, LockOptions? options = null,
         CancellationToken cancellation = default)
     {
         while (true)
         {
-            var forever = Timeout.InfiniteTimeSpan;
-            if (await RequestLockAsync(name, mode, forever, options, cancellation).ConfigureAwait(false) is { } hold)
-                return hold;
+            var hold = await RequestLockAsync(name, mode, Timeout.InfiniteTimeSpan, options, cancellation)
+                .ConfigureAwait(false);
+            if (hold is not null) return hold;
             if (options?.Flags.HasFlag(LockFlags.Adopt) == true)
                 throw new RequestRefusedException($"this node has no orphan of '{name}' in mode {mode}");
             await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
@@ -69,15 +70,15 @@ public abstract class LockScope : ILockScope
 
     /// <summary>Acquires a lock if it is free, or becomes free in time.</summary>
     /// <param name="name">The lock's name. A lock does not have to be created first.</param>
-    /// <param name="mode">What this client does with it, and what the others may do meanwhile.</param>
+    /// <param name="mode">The lock mode, which decides what other clients may hold at the same time.</param>
     /// <param name="wait">How long to wait, plus at most 0.5 s. Zero waits only for the cluster's answer.</param>
     /// <param name="options">Further options, or null for the defaults.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>Null if others have it, or the cluster grants no locks.</returns>
     /// <exception cref="DeadlockException">The client would wait for ever.</exception>
-    /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
+    /// <exception cref="RequestRefusedException">The options are invalid, or the parent is gone.</exception>
     /// <exception cref="NodeUnavailableException">No node answers, or the parent or lockspace is lost.</exception>
-    /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
+    /// <exception cref="TooManyLocksException">The node has reached its limit of locks.</exception>
     public Task<LockHold?> TryAcquireAsync(
         string name, LockMode mode = LockMode.Exclusive, TimeSpan wait = default, LockOptions? options = null,
         CancellationToken cancellation = default)
@@ -86,7 +87,9 @@ public abstract class LockScope : ILockScope
         return RequestLockAsync(name, mode, wait, options, cancellation);
     }
 
-    /// <summary>Takes over a persistent lock that a client on this node has left, with its token and value.</summary>
+    /// <summary>
+    /// Takes over an orphan, with its token and value. An orphan is a persistent lock whose client on this node ended.
+    /// </summary>
     /// <param name="name">The orphan's name.</param>
     /// <param name="mode">The orphan's mode.</param>
     /// <param name="options">Its parent and range. The lock is persistent again.</param>
@@ -106,7 +109,7 @@ public abstract class LockScope : ILockScope
     /// <param name="node">Only those on that node; empty for all members.</param>
     /// <param name="program">Only those with that <see cref="LockOptions.Program"/>; empty for all.</param>
     /// <param name="cancellation">Ends the wait, not the purge.</param>
-    /// <returns>How many there were.</returns>
+    /// <returns>The number of orphans that were released.</returns>
     /// <exception cref="OutcomeUnknownException">The members have changed meanwhile.</exception>
     public async Task<int> PurgeAsync(
         string name = "", string node = "", string program = "", CancellationToken cancellation = default)
@@ -116,6 +119,7 @@ public abstract class LockScope : ILockScope
         var call = await line.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
         var response = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
         if (response?.Answer is LocksPurged purged) return purged.Count;
+        // Throw the specific error, if the answer has one.
         LockCall.OutcomeOf(response, node == "" ? name : node);
         throw new OutcomeUnknownException(
             line.WhyFrozen ?? "the members have changed, and some orphans may be left: purge again");
@@ -157,6 +161,7 @@ public abstract class LockScope : ILockScope
         }
     }
 
+    /// <summary>Sends one lock request. Returns null if the lock is not granted.</summary>
     private async Task<LockHold?> RequestLockAsync(
         string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation)
     {
@@ -171,20 +176,35 @@ public abstract class LockScope : ILockScope
         // Never time out or cancel an adoption, because that would release the orphan. The node answers it at once.
         var adopts = options.Flags.HasFlag(LockFlags.Adopt);
         var isTimed = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !adopts;
-        var line = parent?.Line ?? (isTimed && Link.Node.IsKnown
-            ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
-            : await ConnectAsync(wait, cancellation).ConfigureAwait(false));
+        // A child lock must use the connection of its parent.
+        var line = parent?.Line;
+        if (line is null)
+        {
+            line = isTimed && Link.Node.IsKnown
+                ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
+                : await ConnectAsync(wait, cancellation).ConfigureAwait(false);
+        }
+
         if (line is null) return null;
-        if (wait > TimeSpan.Zero) wait = new(Math.Max(1, (wait - ClientEnvironment.Since(began)).Ticks));
+        if (wait > TimeSpan.Zero)
+        {
+            // Deduct the time spent connecting. Keep at least one tick, because zero and below have other meanings.
+            var remaining = wait - ClientEnvironment.Since(began);
+            wait = new TimeSpan(Math.Max(1, remaining.Ticks));
+        }
+
         var take = new TakeLock(
             name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
             options.Priority, options.Signal);
         var hold = new LockHold(line, name, options);
         parent?.MayHaveChildren = true;
-        var outcome = await hold.AcquireAsync(take, adopts ? default : cancellation, isTimed ? wait + Overtime : null)
+        TimeSpan? clientTimeout = isTimed ? wait + Overtime : null;
+        var outcome = await hold.AcquireAsync(take, adopts ? default : cancellation, clientTimeout)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;
-        if (line.WhyFrozen is { } why && (parent is not null || wait >= TimeSpan.Zero))
+        // A request with an infinite (negative) wait and no parent is retried by the caller, on a new connection.
+        var isRetried = parent is null && wait < TimeSpan.Zero;
+        if (line.WhyFrozen is { } why && !isRetried)
             throw new NodeUnavailableException(why);
         if (parent is not null && (line.IsOver || parent.Lost.IsCancellationRequested))
             throw new NodeUnavailableException($"'{parent.Name}' is lost, or was released");

@@ -3,11 +3,12 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// A lockspace that this client has open (paper 4.5). Its names have nothing to do with those of other lockspaces. It
-/// exists while a client on any node has it open, or has left an orphan in it.
+/// A lockspace that this client has open (paper 4.5). Its lock names are independent of those in other lockspaces. It
+/// exists while a client on any node has it open, or has left an orphaned lock in it.
 /// </summary>
 public sealed class Lockspace : LockScope, ILockspace
 {
+    // The node treats an open lockspace as a lock, which is the parent of this client's locks in it.
     private readonly LockHold _hold;
 
     internal Lockspace(INodeLink link, ElectionLines lines, LockHold hold)
@@ -20,7 +21,7 @@ public sealed class Lockspace : LockScope, ILockspace
     /// <summary>The name of the lockspace.</summary>
     public string Name => _hold.Name;
 
-    /// <summary>Cancelled when the lockspace is closed, or lost with its node. It has to be opened anew then.</summary>
+    /// <summary>Cancelled when the lockspace is closed, or lost with its node. It must then be opened again.</summary>
     public CancellationToken Lost => _hold.Lost;
 
     private protected override LockHold Root => _hold;

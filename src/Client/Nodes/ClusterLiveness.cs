@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Client;
 
 /// <summary>
-/// How the node on this machine judges the other nodes, and why (paper 4.2.1). These are the observations of one node:
-/// good for routing requests and for alerts. Only the <see cref="Membership"/> is agreed on.
+/// Reports what the failure detector of the local node concludes about the other nodes, and why (paper 4.2.1). These
+/// are the observations of one node, suitable for routing and alerts. Only the <see cref="Membership"/> is agreed on.
 /// </summary>
 public sealed class ClusterLiveness : IClusterLiveness
 {
@@ -14,25 +14,27 @@ public sealed class ClusterLiveness : IClusterLiveness
 
     internal ClusterLiveness(INodeLink link) => _link = link;
 
-    /// <summary>The judgement of each other configured node now, and then of each router.</summary>
+    /// <summary>Returns the current liveness of each other configured node, followed by that of each router.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<IReadOnlyList<PeerEvidence>> GetAsync(CancellationToken cancellation = default)
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         var peers = new List<PeerEvidence>();
-        foreach (var (index, request) in new ClientRequest[] { new GetLiveness(), new WatchRouters() }.Index())
+        ClientRequest[] requests = [new GetLiveness(), new WatchRouters()];
+        foreach (var (index, request) in requests.Index())
         {
-            await connection.AskAsync(request, cancellation, 1 + (ulong)index).ConfigureAwait(false);
-            peers.AddRange(await ReadAsync(connection, cancellation).ConfigureAwait(false)
-                ?? throw new NodeUnavailableException(connection.WhyUnanswered));
+            await connection.AskAsync(request, cancellation, call: 1 + (ulong)index).ConfigureAwait(false);
+            var evidence = await ReadAsync(connection, cancellation).ConfigureAwait(false)
+                ?? throw new NodeUnavailableException(connection.WhyUnanswered);
+            peers.AddRange(evidence);
         }
 
         return peers;
     }
 
     /// <summary>
-    /// Returns the last judgement of each router and of each node from which anything was ever received, and then each
-    /// change.
+    /// Returns the current liveness of each router and of each node from which anything was ever received, and then
+    /// each change.
     /// </summary>
     /// <exception cref="NodeUnavailableException">
     /// The node on this machine has ended, or this client did not read for so long that changes were lost.
@@ -49,12 +51,16 @@ public sealed class ClusterLiveness : IClusterLiveness
         throw new NodeUnavailableException(_link.AtNode("the node has ended or is frozen, or changes were lost"));
     }
 
+    /// <summary>Reads the next answer about nodes or routers. Returns null if there is none.</summary>
     private static async Task<IReadOnlyList<PeerEvidence>?> ReadAsync(
-        Connection connection, CancellationToken cancellation) =>
-        (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer switch
+        Connection connection, CancellationToken cancellation)
+    {
+        var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+        return response?.Answer switch
         {
-            LivenessTold response => response.Peers,
-            RoutersTold response => response.Routers,
+            LivenessTold liveness => liveness.Peers,
+            RoutersTold routers => routers.Routers,
             _ => null,
         };
+    }
 }

@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Client;
 
-/// <summary>Reads and follows the membership of the node on this machine.</summary>
+/// <summary>Implements the methods of <see cref="Cluster"/> that read and watch the local node's membership.</summary>
 internal static class MembershipCalls
 {
     public static async Task<Membership> GetAsync(INodeLink link, CancellationToken cancellation)
@@ -27,14 +27,20 @@ internal static class MembershipCalls
             using var connection = await TryWatchAsync(link, cancellation).ConfigureAwait(false);
             if (connection is null)
             {
-                if (last != Membership.Unknown) yield return last = Membership.Unknown;
+                if (last != Membership.Unknown)
+                {
+                    last = Membership.Unknown;
+                    yield return last;
+                }
+
                 continue;
             }
 
             while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } membership)
             {
                 pause = TimeSpan.Zero;
-                yield return last = membership;
+                last = membership;
+                yield return membership;
             }
         }
     }
@@ -48,7 +54,7 @@ internal static class MembershipCalls
             ? Task.CompletedTask
             : link.Node.RetryAsync(stop => GetAsync(link, stop), link.Node.WaitLimit, cancellation);
 
-    /// <summary>Null if no node answers.</summary>
+    /// <summary>Opens a connection and requests membership updates on it. Returns null if no node answers.</summary>
     private static async Task<Connection?> TryWatchAsync(INodeLink link, CancellationToken cancellation)
     {
         Connection? connection = null;
@@ -65,17 +71,22 @@ internal static class MembershipCalls
         }
         catch (OperationCanceledException)
         {
-            // Otherwise its timer would keep the connection open, and probe the node, until the process ends.
+            // Otherwise the connection's timer would keep it open, and probe the node, until the process ends.
             connection?.Dispose();
             throw;
         }
     }
 
-    /// <summary>Null if the node ended, or this program did not read for so long that answers were lost.</summary>
-    private static async Task<Membership?> ReadAsync(Connection connection, CancellationToken cancellation) =>
-        await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: MembershipTold response }
-            ? new Membership(
-                response.Node, response.View, response.IsQuorate,
-                [.. response.Members.Select(member => new Member(member.Name, member.Incarnation))])
-            : null;
+    /// <summary>
+    /// Reads the next membership. Returns null if the node has ended, or if answers were lost because this client did
+    /// not read in time.
+    /// </summary>
+    private static async Task<Membership?> ReadAsync(Connection connection, CancellationToken cancellation)
+    {
+        if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: MembershipTold response })
+            return null;
+        return new Membership(
+            response.Node, response.View, response.IsQuorate,
+            [.. response.Members.Select(member => new Member(member.Name, member.Incarnation))]);
+    }
 }

@@ -19,7 +19,7 @@ public enum MembershipEvent
 }
 
 /// <summary>A change of the membership, compared with the last membership that had quorum.</summary>
-/// <param name="Event">What has happened.</param>
+/// <param name="Event">The kind of change.</param>
 /// <param name="Sequence">
 /// Counts the new memberships of this watch from one, without gaps. <see cref="NumberedMembership"/> has a number that
 /// is the same on all nodes.
@@ -32,7 +32,7 @@ public enum MembershipEvent
 public sealed record MembershipChange(
     MembershipEvent Event, long Sequence, Membership Now, IReadOnlyList<Member> Joined, IReadOnlyList<Member> Left);
 
-/// <summary>Turns a watch of whole memberships into one of their changes.</summary>
+/// <summary>Extension methods that filter a stream of memberships, or convert it into a stream of changes.</summary>
 public static class MembershipChanges
 {
     /// <summary>
@@ -54,14 +54,16 @@ public static class MembershipChanges
     }
 
     /// <summary>
-    /// The changes in <see cref="Cluster.WatchMembershipAsync"/>. The first comes with quorum, and names all members as
-    /// joined. A view that is renewed with the same members is no change.
+    /// Yields the changes in <see cref="Cluster.WatchMembershipAsync"/>. The first is reported once there is quorum,
+    /// and lists all members as joined. A new view with the same members does not count as a change.
     /// </summary>
     public static async IAsyncEnumerable<MembershipChange> ChangesAsync(
         this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         var primary = Membership.Unknown;
         var sequence = 0L;
+        // The outage that was last reported; null while there is quorum. Starting as evicted suppresses all reports
+        // before the first quorum.
         MembershipEvent? outage = MembershipEvent.Evicted;
         await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
         {
@@ -70,15 +72,22 @@ public static class MembershipChanges
                 Member[] joined = [.. now.Members.Except(primary.Members)];
                 Member[] left = [.. primary.Members.Except(now.Members)];
                 if (joined.Length + left.Length > 0)
-                    yield return new(MembershipEvent.NewMembership, ++sequence, now, joined, left);
+                {
+                    sequence++;
+                    yield return new(MembershipEvent.NewMembership, sequence, now, joined, left);
+                }
                 else if (outage is not null)
+                {
                     yield return new(MembershipEvent.PrimaryRestored, sequence, now, Joined: [], Left: []);
+                }
+
                 primary = now;
                 outage = null;
                 continue;
             }
 
             var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
+            // Report each kind of outage once, and nothing after an eviction until quorum is back.
             if (outage == lost || outage == MembershipEvent.Evicted) continue;
             outage = lost;
             yield return new(lost, sequence, now, Joined: [], Left: []);

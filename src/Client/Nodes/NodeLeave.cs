@@ -3,9 +3,13 @@ using Ocf.Nodes;
 
 namespace Ocf.Client;
 
-/// <summary>One step in the procedure by which a node leaves the cluster on command.</summary>
+/// <summary>
+/// One step of a node's orderly leave from the cluster. A client that watches these steps can veto the leave, or delay
+/// it while it finishes its work.
+/// </summary>
 public sealed class NodeLeave
 {
+    /// <summary>The call number of the watch request. Each reply to a step is a further call.</summary>
     private const ulong Watch = 1;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -25,12 +29,13 @@ public sealed class NodeLeave
     public string? OtherNode { get; }
 
     /// <summary>Vetoes the leave. The veto is sent when the client asks for the next step.</summary>
-    /// <param name="reason">For the operator. The first 200 bytes are kept.</param>
+    /// <param name="reason">The explanation for the operator. The first 200 bytes are kept.</param>
     /// <exception cref="InvalidOperationException">The step is not <see cref="LeaveStep.Validate"/>.</exception>
     public void Veto(string reason)
     {
         ArgumentException.ThrowIfNullOrEmpty(reason);
-        _veto = Step == LeaveStep.Validate ? reason : throw new InvalidOperationException($"{Step} takes no veto");
+        if (Step != LeaveStep.Validate) throw new InvalidOperationException($"{Step} takes no veto");
+        _veto = reason;
     }
 
     /// <summary>
@@ -38,8 +43,8 @@ public sealed class NodeLeave
     /// and Start, a node waits for a limited time until the client asks for the next step. The watch survives a crash
     /// of the node, after which the step Staying ends all steps that were open.
     /// </summary>
-    /// <param name="link">Has the socket of the node.</param>
-    /// <param name="program">A name for operators. The first 64 bytes are kept.</param>
+    /// <param name="link">The link to the local node.</param>
+    /// <param name="program">The client's name, which operators see. The first 64 bytes are kept.</param>
     /// <param name="allMembers">
     /// Whether to include the steps of other members. A remote node reports only its own.
     /// </param>
@@ -57,9 +62,11 @@ public sealed class NodeLeave
                 if (response is not { Call: Watch, Answer: LeaveStepTold(var step, var number, var node) }) continue;
                 var leave = new NodeLeave(step, node);
                 yield return leave;
-                if (step == LeaveStep.Completed && node == "") yield break;
+                var hasLocalNodeLeft = step == LeaveStep.Completed && node == "";
+                if (hasLocalNodeLeft) yield break;
                 var finish = new FinishLeaveStep(Watch, number, leave._veto, node);
-                await connection.AskAsync(finish, cancellation, ++call).ConfigureAwait(false);
+                call++;
+                await connection.AskAsync(finish, cancellation, call).ConfigureAwait(false);
             }
 
             await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);

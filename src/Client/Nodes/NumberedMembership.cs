@@ -17,7 +17,7 @@ namespace Ocf.Client;
 public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Members)
 {
     /// <summary>
-    /// What has happened. The members and the sequence differ from the previous report only for a new membership.
+    /// The kind of change. The members and the sequence differ from the previous report only for a new membership.
     /// </summary>
     public MembershipEvent Event { get; init; }
 
@@ -41,14 +41,23 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
             while (await next.ConfigureAwait(false))
             {
                 var now = views.Current;
+                // Start waiting for the next view now, because its arrival ends the reading for the current one.
                 next = views.MoveNextAsync().AsTask();
                 var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
                 if (now.IsQuorate)
-                    await foreach (var each in UntilAsync(next, FollowAsync(state, now, membership))
-                        .ConfigureAwait(false))
-                        yield return membership = each;
+                {
+                    var updates = UntilAsync(next, FollowAsync(state, now, membership));
+                    await foreach (var each in updates.ConfigureAwait(false))
+                    {
+                        membership = each;
+                        yield return each;
+                    }
+                }
                 else if (membership is { Event: not MembershipEvent.Evicted } && membership.Event != lost)
-                    yield return membership = membership with { Event = lost };
+                {
+                    membership = membership with { Event = lost };
+                    yield return membership;
+                }
             }
         }
         finally
@@ -64,19 +73,27 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
         ClusterState state, Membership now, NumberedMembership? membership,
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
+        // The cluster publishes each membership as an event in this topic. The event's number is its sequence.
         var topic = new Topic(state, Topics.Lives);
         var last = await topic.UseWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation)
             .ConfigureAwait(false);
+        // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
         if (membership is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted }
             && membership.Sequence == last
             && now.Members.ToHashSet().SetEquals(membership.Members))
             yield return membership with { Event = MembershipEvent.PrimaryRestored };
+
+        // If nothing was reported yet, begin with the latest membership.
         var after = membership?.Sequence ?? Math.Max(last, 1) - 1;
         await foreach (var read in topic.ReadAsync(after, cancellation).ConfigureAwait(false))
-            yield return new(read.Number, [.. read.Text["lives=".Length..].Split(',').Select(MemberOf)]);
+        {
+            // The text has the form "lives=NAME:INCARNATION,NAME:INCARNATION".
+            var entries = read.Text["lives=".Length..].Split(',');
+            yield return new NumberedMembership(read.Number, [.. entries.Select(MemberOf)]);
+        }
     }
 
+    /// <summary>Yields the items of a stream until it ends or the given task completes.</summary>
     private static async IAsyncEnumerable<T> UntilAsync<T>(Task end, IAsyncEnumerable<T> source)
     {
         using var ended = new CancellationTokenSource();

@@ -25,7 +25,7 @@ public sealed class ClusterQueue : IClusterQueue
     /// <param name="text">At most 32 KiB.</param>
     /// <param name="priority">From 0, the highest, to 3.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
-    /// <returns>Its number, when the message is on the disks of a majority.</returns>
+    /// <returns>The message's number, once the message is on the disks of a majority.</returns>
     public Task<ulong> PutAsync(
         string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default) =>
         PutAsync(text, QueueOrder.Default, priority, maxAttempts: null, cancellation);
@@ -58,20 +58,23 @@ public sealed class ClusterQueue : IClusterQueue
         return result.Revision;
     }
 
-    /// <summary>The messages that are not finished, oldest first. A long queue is read in several steps.</summary>
+    /// <summary>Lists the unfinished messages, oldest first. A long queue is read in several requests.</summary>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public async Task<IReadOnlyList<QueueItem>> ListAsync(CancellationToken cancellation = default)
     {
         var all = new List<QueueItem>();
         using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
-        for (var after = 0UL; ; after = all[^1].Number)
+        var after = 0UL;
+        while (true)
         {
             await connection.AskAsync(new ListQueue(_name, after), cancellation).ConfigureAwait(false);
-            var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
+            var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+            var answer = response?.Answer;
             if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
             if (answer is not QueueListed listed) throw new NodeUnavailableException(connection.WhyUnanswered);
             all.AddRange(listed.Messages.Select(ItemOf));
             if (!listed.IsMore) return all;
+            after = all[^1].Number;
         }
     }
 
@@ -85,17 +88,25 @@ public sealed class ClusterQueue : IClusterQueue
     public Task<bool> RetryAsync(ulong number, CancellationToken cancellation = default) =>
         EditAsync(number, retries: true, cancellation);
 
-    /// <summary>Becomes a worker. Without quorum the call waits until there is one.</summary>
-    public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default) =>
-        new(await ServiceSession.OpenAsync(_state.Link, new JoinQueue(_name), cancellation).ConfigureAwait(false));
+    /// <summary>Joins the queue as a worker. Without quorum the call waits until there is one.</summary>
+    public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default)
+    {
+        var session = await ServiceSession.OpenAsync(_state.Link, new JoinQueue(_name), cancellation)
+            .ConfigureAwait(false);
+        return new QueueWorker(session);
+    }
 
     async Task<IQueueWorker> IClusterQueue.JoinAsync(CancellationToken cancellation) =>
         await JoinAsync(cancellation).ConfigureAwait(false);
 
-    private static QueueItem ItemOf(ListedMessage listed) => new(
-        listed.Number, listed.Text, listed.Priority, listed.Attempts,
-        listed.HasFailed ? QueueItemState.Failed : listed.Node == "" ? QueueItemState.Waiting : QueueItemState.Taken,
-        listed.Node);
+    private static QueueItem ItemOf(ListedMessage listed) =>
+        new(listed.Number, listed.Text, listed.Priority, listed.Attempts, GetItemState(listed), listed.Node);
+
+    private static QueueItemState GetItemState(ListedMessage listed)
+    {
+        if (listed.HasFailed) return QueueItemState.Failed;
+        return listed.Node == "" ? QueueItemState.Waiting : QueueItemState.Taken;
+    }
 
     private async Task<bool> EditAsync(ulong number, bool retries, CancellationToken cancellation)
     {
@@ -112,7 +123,7 @@ public sealed class ClusterQueue : IClusterQueue
 /// </summary>
 public sealed class QueueWorker : IQueueWorker
 {
-    /// <summary>How long a worker that leaves waits for its node to confirm a return.</summary>
+    /// <summary>How long disposal waits for the node to confirm that a message was returned to the queue.</summary>
     private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ServiceSession _session;
@@ -123,10 +134,13 @@ public sealed class QueueWorker : IQueueWorker
 
     internal Connection Connection => _session.Connection;
 
-    /// <summary>Waits for a message, and gives back the last one unless it was finished.</summary>
-    /// <param name="cancellation">Ends the wait. A message that was on its way goes back, and uses no attempt.</param>
+    /// <summary>Waits for the next message. The previous one returns to the queue unless it was finished.</summary>
+    /// <param name="cancellation">
+    /// Ends the wait. A message that was already in flight returns to the queue, and no attempt is counted.
+    /// </param>
     public async Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default)
     {
+        // The call number of the request, which identifies the delivery. Zero until the request is sent.
         var take = 0UL;
         try
         {
@@ -163,6 +177,7 @@ public sealed class QueueWorker : IQueueWorker
     /// </summary>
     internal void ReturnUnseen() => _returning = ReturnAsync(_lastTake);
 
+    /// <summary>Returns the message that the given call received to the queue, without counting an attempt.</summary>
     private async Task ReturnAsync(ulong take)
     {
         try

@@ -1,6 +1,6 @@
 namespace Ocf.Client;
 
-/// <summary>The result of a request to a <see cref="SafResource"/>.</summary>
+/// <summary>The result of a lock request on a <see cref="SafResource"/>: a granted lock, or why it failed.</summary>
 public sealed class SafLock : IAsyncDisposable
 {
     private readonly LockHold? _hold;
@@ -20,11 +20,11 @@ public sealed class SafLock : IAsyncDisposable
     /// <summary>Cancelled if the lock was not granted, or when the client no longer holds it.</summary>
     public CancellationToken Lost => _hold?.Lost ?? new CancellationToken(canceled: true);
 
-    /// <summary><c>saLckResourceUnlock</c>.</summary>
+    /// <summary>Releases the lock, if it was granted (<c>saLckResourceUnlock</c>).</summary>
     public ValueTask DisposeAsync() => _hold?.DisposeAsync() ?? ValueTask.CompletedTask;
 }
 
-/// <summary><c>SaLckLockModeT</c>.</summary>
+/// <summary>The mode of a lock (<c>SaLckLockModeT</c>).</summary>
 public enum SafLockMode
 {
     /// <summary>Shared with other readers.</summary>
@@ -34,7 +34,7 @@ public enum SafLockMode
     Exclusive = 2,
 }
 
-/// <summary><c>SaLckLockFlagsT</c>.</summary>
+/// <summary>The flags of a lock request (<c>SaLckLockFlagsT</c>).</summary>
 [Flags]
 public enum SafLockFlags
 {
@@ -48,7 +48,7 @@ public enum SafLockFlags
     Orphan = 2,
 }
 
-/// <summary><c>SaLckLockStatusT</c>.</summary>
+/// <summary>The outcome of a lock request (<c>SaLckLockStatusT</c>).</summary>
 public enum SafLockStatus
 {
     /// <summary>The client has the lock.</summary>

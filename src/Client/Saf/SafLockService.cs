@@ -11,14 +11,21 @@ public sealed class SafLockService(Cluster cluster)
 {
     internal ClusterLocks Locks => cluster.Locks;
 
+    /// <summary>The owner of all locks of this instance, for deadlock detection.</summary>
     internal string Owner { get; } = $"saf/{ClientEnvironment.NewName()}";
 
-    /// <summary>By lockspace: the exclusive lock that the process has; null while the process waits for it.</summary>
+    /// <summary>
+    /// The exclusive lock of this instance on each resource, by lockspace name; null while the request is waiting. It
+    /// is used to refuse a duplicate exclusive request.
+    /// </summary>
     internal ConcurrentDictionary<string, SafLock?> Exclusive { get; } = [];
 
-    /// <summary><c>saLckResourceOpen</c>. A resource exists while a client has it open, or it has an orphan.</summary>
+    /// <summary>
+    /// Opens a resource (<c>saLckResourceOpen</c>). A resource exists while a client has it open, or while it has an
+    /// orphaned lock.
+    /// </summary>
     /// <param name="name">Up to 60 bytes. The resource is the lockspace <c>saf/NAME</c>.</param>
-    /// <param name="create"><c>SA_LCK_RESOURCE_CREATE</c>.</param>
+    /// <param name="create">Whether to create a missing resource (<c>SA_LCK_RESOURCE_CREATE</c>).</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>Null if it does not exist, and is not to be created.</returns>
     public async Task<SafResource?> OpenAsync(string name, bool create, CancellationToken cancellation = default)

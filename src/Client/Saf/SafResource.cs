@@ -5,6 +5,7 @@ namespace Ocf.Client;
 /// <summary>A resource of the <see cref="SafLockService"/> that this client has open.</summary>
 public sealed class SafResource : IAsyncDisposable
 {
+    /// <summary>Each resource is a lockspace, in which all clients use the one lock with this name.</summary>
     private const string Name = "lock";
 
     /// <summary>The interval at which a waiting request checks whether a holder has become an orphan.</summary>
@@ -19,8 +20,8 @@ public sealed class SafResource : IAsyncDisposable
         _space = space;
     }
 
-    /// <summary><c>saLckResourceLock</c> and <c>saLckResourceLockAsync</c>.</summary>
-    /// <param name="mode">What the client does with the resource.</param>
+    /// <summary>Requests a lock (<c>saLckResourceLock</c> and <c>saLckResourceLockAsync</c>).</summary>
+    /// <param name="mode">Whether the lock is shared or exclusive.</param>
     /// <param name="flags">Whether the request waits, and the lock outlives the client.</param>
     /// <param name="onWaiter">
     /// <c>SaLckLockWaiterCallbackT</c>: called for each request that this lock blocks, with its mode and its signal.
@@ -38,12 +39,13 @@ public sealed class SafResource : IAsyncDisposable
             Owner = _service.Owner,
             Flags = flags.HasFlag(SafLockFlags.Orphan) ? LockFlags.Persistent : LockFlags.None,
             Signal = waiterSignal,
-            OnWaiter = onWaiter is null ? null : (_, wanted, signal) =>
-                onWaiter(wanted == LockMode.Exclusive ? SafLockMode.Exclusive : SafLockMode.ProtectedRead, signal),
+            OnWaiter = onWaiter is null ? null : (_, wanted, signal) => onWaiter(ToSafMode(wanted), signal),
         };
         var mayWait = !flags.HasFlag(SafLockFlags.NoQueue);
         if (mode == SafLockMode.ProtectedRead)
             return await AcquireAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
+
+        // SAF allows a process one exclusive lock on a resource. Forget a lost lock, then reserve the slot with null.
         var all = _service.Exclusive;
         var key = _space.Name;
         if (all.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } old) all.TryRemove(new(key, old));
@@ -52,6 +54,7 @@ public sealed class SafResource : IAsyncDisposable
         {
             var taken = await AcquireAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
             all[key] = taken;
+            // This frees the slot at once if the lock was not granted, because its token is then already cancelled.
             taken.Lost.Register(() => all.TryRemove(new(key, taken)));
             return taken;
         }
@@ -68,14 +71,17 @@ public sealed class SafResource : IAsyncDisposable
     /// <summary><c>saLckResourceClose</c>: its locks are released, or become orphans.</summary>
     public ValueTask DisposeAsync() => _space.DisposeAsync();
 
+    private static SafLockMode ToSafMode(LockMode mode) =>
+        mode == LockMode.Exclusive ? SafLockMode.Exclusive : SafLockMode.ProtectedRead;
+
     private async Task<SafLock> AcquireAsync(
         LockMode mode, bool mayWait, LockOptions options, CancellationToken cancellation)
     {
         try
         {
-            if (await _space.TryAcquireAsync(Name, mode, wait: default, options, cancellation).ConfigureAwait(false)
-                is { } hold)
-                return new SafLock(SafLockStatus.Granted, hold);
+            var hold = await _space.TryAcquireAsync(Name, mode, wait: default, options, cancellation)
+                .ConfigureAwait(false);
+            if (hold is not null) return new SafLock(SafLockStatus.Granted, hold);
             if (await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false)) return new(SafLockStatus.Orphaned);
             return mayWait
                 ? await WaitAsync(mode, options, cancellation).ConfigureAwait(false)
@@ -87,6 +93,7 @@ public sealed class SafResource : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until the lock is granted, or until an orphaned lock blocks the request.</summary>
     private async Task<SafLock> WaitAsync(LockMode mode, LockOptions options, CancellationToken cancellation)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -100,6 +107,7 @@ public sealed class SafResource : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
+            // This throws if the caller has cancelled. Otherwise an orphan has ended the wait.
             await watching.ConfigureAwait(false);
             return new SafLock(SafLockStatus.Orphaned);
         }
@@ -111,7 +119,10 @@ public sealed class SafResource : IAsyncDisposable
         while (!await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false));
     }
 
-    private async Task<bool> IsOrphanedAsync(LockMode mode, CancellationToken cancellation) =>
-        (await _service.Locks.FindAsync(new LockFilter(Space: _space.Name), cancellation).ConfigureAwait(false))
-        .Entries.Any(each => each.IsOrphan && each.Mode?.Allows(mode) == false);
+    private async Task<bool> IsOrphanedAsync(LockMode mode, CancellationToken cancellation)
+    {
+        var locks = await _service.Locks.FindAsync(new LockFilter(Space: _space.Name), cancellation)
+            .ConfigureAwait(false);
+        return locks.Entries.Any(each => each.IsOrphan && each.Mode?.Allows(mode) == false);
+    }
 }

@@ -20,7 +20,9 @@ public sealed class ClusterState : IClusterState
 
     internal ClusterState(INodeLink link, ElectionLines lines)
     {
-        (Link, _lines, Patience) = (link, lines, link.Options.RequestTimeout);
+        Link = link;
+        _lines = lines;
+        Patience = link.Options.RequestTimeout;
         _senders = Enum.GetValues<SessionScope>().ToDictionary(each => each, each => new ChangeSender(link, each));
     }
 
@@ -36,9 +38,11 @@ public sealed class ClusterState : IClusterState
     /// </summary>
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
-    public async Task<Entry?> GetAsync(string key, CancellationToken cancellation = default) =>
-        (await ReadAsync(key, isPrefix: false, isNewest: true, cancellation)
-            .ConfigureAwait(false)).Entries.FirstOrDefault();
+    public async Task<Entry?> GetAsync(string key, CancellationToken cancellation = default)
+    {
+        var snapshot = await ReadAsync(key, isPrefix: false, isNewest: true, cancellation).ConfigureAwait(false);
+        return snapshot.Entries.FirstOrDefault();
+    }
 
     /// <summary>Returns all entries whose keys begin with a prefix, sorted by key.</summary>
     /// <param name="prefix">Empty for all entries.</param>
@@ -59,19 +63,28 @@ public sealed class ClusterState : IClusterState
     /// <exception cref="RequestRefusedException">Nothing was changed. The message says why.</exception>
     /// <exception cref="OutcomeUnknownException">It may have been changed, or may yet be.</exception>
     /// <exception cref="NodeUnavailableException">No node answers here, or has quorum. Nothing was changed.</exception>
-    public async Task<ulong> SetAsync(string key, string value, CancellationToken cancellation = default) =>
-        (await ChangeAsync(conditions: [], [new StateWrite(key, value)], cancellation).ConfigureAwait(false)).Revision;
+    public async Task<ulong> SetAsync(string key, string value, CancellationToken cancellation = default)
+    {
+        var result = await ChangeAsync(conditions: [], [new StateWrite(key, value)], cancellation)
+            .ConfigureAwait(false);
+        return result.Revision;
+    }
 
     /// <summary>Sets an entry to a binary value of up to 24 KiB (<see cref="Entry.Bytes"/>).</summary>
-    public async Task<ulong> SetAsync(
-        string key, ReadOnlyMemory<byte> value, CancellationToken cancellation = default) =>
-        (await ChangeAsync(conditions: [], [new(key, null, new Payload(value))], cancellation)
-            .ConfigureAwait(false)).Revision;
+    public async Task<ulong> SetAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellation = default)
+    {
+        var write = new StateWrite(key, null, new Payload(value));
+        var result = await ChangeAsync(conditions: [], [write], cancellation).ConfigureAwait(false);
+        return result.Revision;
+    }
 
     /// <summary>Sets an entry to an integer (<see cref="Entry.Integer"/>).</summary>
-    public async Task<ulong> SetAsync(string key, long value, CancellationToken cancellation = default) =>
-        (await ChangeAsync(conditions: [], [new(key, null, Integer: value)], cancellation)
-            .ConfigureAwait(false)).Revision;
+    public async Task<ulong> SetAsync(string key, long value, CancellationToken cancellation = default)
+    {
+        var write = new StateWrite(key, null, Integer: value);
+        var result = await ChangeAsync(conditions: [], [write], cancellation).ConfigureAwait(false);
+        return result.Revision;
+    }
 
     /// <summary>Sets an entry that the cluster removes after a time, unless it is written again before.</summary>
     /// <param name="key">The whole key, outside <c>cluster/</c> and <c>local/</c>.</param>
@@ -81,8 +94,12 @@ public sealed class ClusterState : IClusterState
     /// <returns>The new revision of the entry.</returns>
     [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     public async Task<ulong> SetAsync(
-        string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
-        (await ChangeAsync(conditions: [], [new(key, value)], cancellation, timeToLive).ConfigureAwait(false)).Revision;
+        string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default)
+    {
+        var write = new StateWrite(key, value);
+        var result = await ChangeAsync(conditions: [], [write], cancellation, timeToLive).ConfigureAwait(false);
+        return result.Revision;
+    }
 
     /// <summary>
     /// Creates an entry that is removed when this client ends, like an ephemeral node in ZooKeeper. The entry is also
@@ -99,9 +116,12 @@ public sealed class ClusterState : IClusterState
     /// <summary>Atomically adds to an integer entry. A missing entry counts as zero.</summary>
     /// <returns>The sum.</returns>
     /// <exception cref="RequestRefusedException">The entry is no integer, or the sum does not fit.</exception>
-    public async Task<long> AddAsync(string key, long amount = 1, CancellationToken cancellation = default) =>
-        (await ChangeAsync(conditions: [], [new(key, null, Bytes: null, amount, IsAdded: true)], cancellation)
-            .ConfigureAwait(false)).Sum;
+    public async Task<long> AddAsync(string key, long amount = 1, CancellationToken cancellation = default)
+    {
+        var addition = new StateWrite(key, null, Bytes: null, amount, IsAdded: true);
+        var result = await ChangeAsync(conditions: [], [addition], cancellation).ConfigureAwait(false);
+        return result.Sum;
+    }
 
     /// <summary>Sets an entry only if it still has the given revision (compare-and-set).</summary>
     /// <param name="key">The whole key.</param>
@@ -110,13 +130,16 @@ public sealed class ClusterState : IClusterState
     /// <param name="cancellation">Ends the wait, not the change.</param>
     /// <returns>False if the entry has another revision, in which case nothing was changed.</returns>
     public async Task<bool> TrySetAsync(
-        string key, string value, ulong revision, CancellationToken cancellation = default) =>
-        (await ChangeAsync([new StateCondition(key, revision)], [new StateWrite(key, value)], cancellation)
-            .ConfigureAwait(false)).Outcome == StateOutcome.Done;
+        string key, string value, ulong revision, CancellationToken cancellation = default)
+    {
+        var result = await ChangeAsync([new StateCondition(key, revision)], [new StateWrite(key, value)], cancellation)
+            .ConfigureAwait(false);
+        return result.Outcome == StateOutcome.Done;
+    }
 
     /// <summary>Changes several entries in one revision, or none of them.</summary>
     /// <param name="expected">
-    /// By key: what <see cref="Entry.Revision"/> must be; zero if there must be no such entry. At most 64.
+    /// The required <see cref="Entry.Revision"/> of up to 64 keys; zero if the entry must not exist.
     /// </param>
     /// <param name="writes">The new value for each key; null removes the entry. From 1 to 64 writes.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
@@ -162,7 +185,7 @@ public sealed class ClusterState : IClusterState
         return result.Outcome == StateOutcome.Done ? result.Revision : null;
     }
 
-    /// <summary>Removes an entry, if there is one. If a client holds it, the next client holds it then.</summary>
+    /// <summary>Removes an entry, if it exists. If a client holds it, it passes to the next waiting client.</summary>
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
     public Task RemoveAsync(string key, CancellationToken cancellation = default) =>
@@ -206,7 +229,8 @@ public sealed class ClusterState : IClusterState
                 parts.Clear();
                 last = update.IsWhole ? response.Revision : Math.Max(last, response.Revision);
                 hasBegun = true;
-                if (update.IsWhole || update.Entries.Count + update.Removed.Count > 0) yield return update;
+                var hasChanges = update.Entries.Count + update.Removed.Count > 0;
+                if (update.IsWhole || hasChanges) yield return update;
             }
 
             await ClientEnvironment.DelayAsync(Pause, cancellation).ConfigureAwait(false);
@@ -217,6 +241,10 @@ public sealed class ClusterState : IClusterState
     internal async Task<ulong> GetRevisionAsync(CancellationToken cancellation) =>
         (await ReadAsync(key: "", isPrefix: false, isNewest: true, cancellation).ConfigureAwait(false)).Revision;
 
+    /// <summary>
+    /// Reads one key or prefix, and retries if the node restarts. With <paramref name="isNewest"/> the result includes
+    /// all earlier writes. Otherwise it comes from this node's copy, which may be stale.
+    /// </summary>
     private async Task<StateUpdate> ReadAsync(
         string key, bool isPrefix, bool isNewest, CancellationToken cancellation)
     {
@@ -249,7 +277,8 @@ public sealed class ClusterState : IClusterState
         {
             TextLimit.Check(key, StateLimits.Key, "a key");
             TextLimit.Check(value, StateLimits.Value, "a value");
-            if (binary?.Bytes.Length is > StateLimits.Bytes and var length)
+            var length = binary?.Bytes.Length;
+            if (length > StateLimits.Bytes)
                 throw new RequestRefusedException($"a value has {length} bytes, and may have {StateLimits.Bytes}");
         }
 
@@ -258,7 +287,8 @@ public sealed class ClusterState : IClusterState
         var command = new ChangeState(conditions, writes, Once: "", Patience: default).ToCommand();
         if (command.Actions.Count == 0)
             throw new RequestRefusedException("a write has at most one value, and an addition a key of its own");
-        if (command.CountBytes() is > StateLimits.Command and var bytes)
+        var bytes = command.CountBytes();
+        if (bytes > StateLimits.Command)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
         if (timeToLive is { } time)
             return ChangeAsync(
@@ -269,7 +299,7 @@ public sealed class ClusterState : IClusterState
             isLocal ? SessionScope.Node : SessionScope.Cluster);
     }
 
-    /// <summary>Returns if the change is done or has met a conflict, and throws otherwise.</summary>
+    /// <summary>Sends a change. Returns if it was applied or a condition failed, and throws otherwise.</summary>
     internal async Task<StateResult> ChangeAsync(
         ChangeRequest request, CancellationToken cancellation, SessionScope scope = SessionScope.Cluster)
     {
@@ -294,14 +324,15 @@ public sealed class ClusterState : IClusterState
         _ => new OutcomeUnknownException(Link.AtNode("the cluster has not said whether it made the change")),
     };
 
-    private static StateUpdate UpdateOf(List<StateTold> parts) => new(
-        parts[^1].Revision,
-        parts[0].IsWhole,
-        [
-            .. from part in parts
-               from entry in part.Entries
-               let text = entry.Type == StateType.Bytes ? Convert.ToBase64String(entry.Bytes.Bytes.Span) : entry.Value
-               select new Entry(entry.Key, text, entry.Changed, entry.Created, entry.Node, entry.Type),
-        ],
-        [.. parts.SelectMany(part => part.Gone).Select(gone => gone.Key)]);
+    /// <summary>Merges the parts of one answer from the node into a single update.</summary>
+    private static StateUpdate UpdateOf(List<StateTold> parts)
+    {
+        var entries =
+            from part in parts
+            from entry in part.Entries
+            let text = entry.Type == StateType.Bytes ? Convert.ToBase64String(entry.Bytes.Bytes.Span) : entry.Value
+            select new Entry(entry.Key, text, entry.Changed, entry.Created, entry.Node, entry.Type);
+        var removedKeys = parts.SelectMany(part => part.Gone).Select(gone => gone.Key);
+        return new StateUpdate(parts[^1].Revision, parts[0].IsWhole, [.. entries], [.. removedKeys]);
+    }
 }

@@ -34,6 +34,7 @@ internal sealed class Lease(ElectionLines lines, LeaseTraffic traffic, string el
         }
     }
 
+    /// <summary>Waits for the lead. Meanwhile this client watches for the expiry of the leader's lease.</summary>
     private async Task<Hold> WaitAsync(HoldEntry entry, CancellationToken cancellation)
     {
         traffic.AddCandidate(election, length);
@@ -47,6 +48,7 @@ internal sealed class Lease(ElectionLines lines, LeaseTraffic traffic, string el
         }
     }
 
+    /// <summary>Renews the lease periodically. It ends by cancellation, when the lead is lost or released.</summary>
     private async Task KeepAsync(Hold hold)
     {
         while (true)
@@ -62,11 +64,13 @@ internal sealed class Lease(ElectionLines lines, LeaseTraffic traffic, string el
         await traffic.TryChangeAsync(_terms.Resignation(hold.Token), limit.Token).ConfigureAwait(false);
     }
 
+    /// <summary>Renews the lease once, and on success postpones the local expiry of the lead.</summary>
     private async Task<bool> TryRenewAsync(Hold hold, CancellationToken cancellation)
     {
         var asked = lines.Link.Time.GetTimestamp();
         var isDone = await traffic.TryChangeAsync(_terms.Renewal(hold.Token), cancellation)
             .ConfigureAwait(false);
+        // Count the validity from when the request was sent, because the cluster may have applied it right then.
         var rest = _terms.Validity - lines.Link.Time.GetElapsedTime(asked);
         if (!isDone || rest <= TimeSpan.Zero) return false;
         hold.LoseAfter(rest);

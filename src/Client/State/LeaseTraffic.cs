@@ -10,17 +10,22 @@ namespace Ocf.Client;
 internal sealed class LeaseTraffic(INodeLink link, ClusterState state)
 {
     // Reads and writes have separate limits, so that candidates cannot delay the renewals of leaders.
-    private readonly SemaphoreSlim _writes = new(32);
-    private readonly SemaphoreSlim _reads = new(8);
+    private const int MaxConcurrentWrites = 32;
+    private const int MaxConcurrentReads = 8;
+
+    private readonly SemaphoreSlim _writes = new(MaxConcurrentWrites);
+    private readonly SemaphoreSlim _reads = new(MaxConcurrentReads);
+
+    // For each election and lease duration: the source that stops its expiry watch, and how many candidates share it.
     private readonly Dictionary<(string, TimeSpan), (CancellationTokenSource End, int Candidates)> _watches = [];
 
     public void AddCandidate(string election, TimeSpan length)
     {
         lock (_watches)
         {
-            var (end, candidates) = _watches.TryGetValue((election, length), out var known) ? known : (new(), 0);
-            _watches[(election, length)] = (end, candidates + 1);
-            if (candidates == 0) _ = EndExpiredAsync(new LeaseTerms(election, length), end.Token);
+            if (!_watches.TryGetValue((election, length), out var watch)) watch = (new CancellationTokenSource(), 0);
+            _watches[(election, length)] = (watch.End, watch.Candidates + 1);
+            if (watch.Candidates == 0) _ = EndExpiredAsync(new LeaseTerms(election, length), watch.End.Token);
         }
     }
 
@@ -34,6 +39,7 @@ internal sealed class LeaseTraffic(INodeLink link, ClusterState state)
         }
     }
 
+    /// <summary>Applies a conditional change. Returns false on a conflict, or if the outcome is not known.</summary>
     public async Task<bool> TryChangeAsync(LeaseChange change, CancellationToken cancellation)
     {
         await _writes.WaitAsync(cancellation).ConfigureAwait(false);
@@ -66,8 +72,8 @@ internal sealed class LeaseTraffic(INodeLink link, ClusterState state)
             {
                 if (await TryReadAsync(terms, cancellation).ConfigureAwait(false) is not var (lead, renewal)) continue;
                 var now = link.Time.GetElapsedTime(began);
-                if (terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
-                    await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
+                var removal = terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now);
+                if (removal is { } change) await TryChangeAsync(change, cancellation).ConfigureAwait(false);
             }
             catch (RequestRefusedException)
             {
@@ -77,13 +83,15 @@ internal sealed class LeaseTraffic(INodeLink link, ClusterState state)
         }
     }
 
+    /// <summary>Reads the leader's entry and its renewal entry. Returns null if the node is unavailable.</summary>
     private async Task<(Entry? Lead, Entry? Renewal)?> TryReadAsync(LeaseTerms terms, CancellationToken cancellation)
     {
         await _reads.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
             var lead = await state.GetAsync(terms.LeadKey, cancellation).ConfigureAwait(false);
-            return (lead, await state.GetAsync(terms.RenewalKey, cancellation).ConfigureAwait(false));
+            var renewal = await state.GetAsync(terms.RenewalKey, cancellation).ConfigureAwait(false);
+            return (lead, renewal);
         }
         catch (NodeUnavailableException)
         {

@@ -7,7 +7,8 @@ using Transaction = System.Transactions.Transaction;
 namespace Ocf.Client;
 
 /// <summary>
-/// A transaction of this client. If it is disposed, or its client dies, before it is decided, all stores roll back.
+/// A distributed transaction of this client, with one branch in each store that it uses. If it is disposed, or its
+/// client dies, before the outcome is decided, all stores roll back.
 /// </summary>
 public sealed class ClusterTransaction : IClusterTransaction
 {
@@ -19,10 +20,14 @@ public sealed class ClusterTransaction : IClusterTransaction
         new(StringComparer.Ordinal);
 
     private ulong _call = BeginCallId;
+
+    // Set once the commit or the rollback has begun. No branch can be added after that.
     private bool _isAsked;
     private bool _isInScope;
     private bool _isEnded;
     private BranchReport[] _prepared = [];
+
+    // Why a store could not prepare or commit, for the message of the rollback exception.
     private string? _refusal;
 
     internal ClusterTransaction(Connection connection, string id)
@@ -40,7 +45,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     /// <summary>Whether the branches are prepared and waiting for the superior's decision.</summary>
     internal bool IsPrepared => _prepared.Length > 0;
 
-    /// <summary>Begins to work in a store. The transaction ends the branch, and disposes it.</summary>
+    /// <summary>Begins a branch in a store. The transaction later ends the branch, and disposes it.</summary>
     public async Task<ITransactionBranch> JoinAsync(ITransactionStore store, CancellationToken cancellation = default)
     {
         if (!TransactionEntries.IsParticipant(store.Name))
@@ -65,15 +70,15 @@ public sealed class ClusterTransaction : IClusterTransaction
         throw new InvalidOperationException("the transaction has ended meanwhile");
     }
 
-    /// <summary>Begins to work in a database. What is done on the connection belongs to the transaction.</summary>
+    /// <summary>Begins a branch in a database. All work on the connection belongs to the transaction.</summary>
     public async Task<DbConnection> OpenAsync(DatabaseStore store, CancellationToken cancellation = default) =>
         ((DatabaseBranch)await JoinAsync(store, cancellation).ConfigureAwait(false)).Connection;
 
-    /// <summary>Begins to work in the store of a node.</summary>
+    /// <summary>Begins a branch in the store of a node.</summary>
     public async Task<NodeStoreBranch> OpenAsync(NodeStore store, CancellationToken cancellation = default) =>
         (NodeStoreBranch)await JoinAsync(store, cancellation).ConfigureAwait(false);
 
-    /// <summary>Begins to work in a resource manager of X/Open XA.</summary>
+    /// <summary>Begins a branch in an X/Open XA resource manager.</summary>
     public async Task<XaBranch> OpenAsync(XaStore store, CancellationToken cancellation = default) =>
         (XaBranch)await JoinAsync(store, cancellation).ConfigureAwait(false);
 
@@ -86,9 +91,11 @@ public sealed class ClusterTransaction : IClusterTransaction
     /// <exception cref="TransactionRolledBackException">No store has committed.</exception>
     /// <exception cref="TransactionMixedException">A store ended its branch contrary to the decision.</exception>
     /// <exception cref="OutcomeUnknownException">All stores will commit, or all will roll back.</exception>
-    public Task CommitAsync(CancellationToken cancellation = default) => IsSubordinate
-        ? throw new InvalidOperationException("the superior transaction decides about this one")
-        : RunAsync(superior: null, cancellation);
+    public Task CommitAsync(CancellationToken cancellation = default)
+    {
+        if (IsSubordinate) throw new InvalidOperationException("the superior transaction decides about this one");
+        return RunAsync(superior: null, cancellation);
+    }
 
     /// <summary>
     /// Ends the transaction, and rolls it back unless it was committed. Does nothing if a scope or a superior
@@ -97,8 +104,8 @@ public sealed class ClusterTransaction : IClusterTransaction
     public ValueTask DisposeAsync() => _isInScope || IsSubordinate ? ValueTask.CompletedTask : EndAsync();
 
     /// <summary>
-    /// Carries out the transaction monitor's instructions until the transaction is committed, or is prepared for a
-    /// superior.
+    /// Runs the commit protocol until the transaction is committed, or is prepared for a superior. In each round the
+    /// client reports the states of its branches, and the node's transaction monitor answers with the next actions.
     /// </summary>
     internal async Task<TransactionOutcome> RunAsync(SuperiorBranch? superior, CancellationToken cancellation)
     {
@@ -133,7 +140,8 @@ public sealed class ClusterTransaction : IClusterTransaction
         return done.All(each => each.State != BranchState.Contradicted);
     }
 
-    /// <exception cref="InvalidOperationException">Something else decides about the scope.</exception>
+    /// <summary>Enlists in an ambient transaction, which then decides whether this one commits.</summary>
+    /// <exception cref="InvalidOperationException">Another participant already coordinates the scope.</exception>
     internal void Follow(Transaction scope)
     {
         _isInScope = scope.EnlistPromotableSinglePhase(new ScopeEnlistment(this));
@@ -159,12 +167,15 @@ public sealed class ClusterTransaction : IClusterTransaction
         _connection.Dispose();
     }
 
+    /// <summary>Reports the states of branches to the node. Returns null if the node does not answer.</summary>
     private async Task<TransactionTold?> ReportAsync(
         BranchReport[] reports, SuperiorBranch? superior, CancellationToken cancellation)
     {
         var report = new ReportBranches(BeginCallId, reports, superior);
-        await _connection.AskAsync(report, cancellation, ++_call).ConfigureAwait(false);
-        return (await _connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as TransactionTold;
+        _call++;
+        await _connection.AskAsync(report, cancellation, _call).ConfigureAwait(false);
+        var response = await _connection.ReadAsync(cancellation).ConfigureAwait(false);
+        return response?.Answer as TransactionTold;
     }
 
     private TransactionOutcome Judge(TransactionOutcome outcome)
@@ -189,6 +200,7 @@ public sealed class ClusterTransaction : IClusterTransaction
         }
     }
 
+    /// <summary>Performs one action on a branch, and converts its result or exception into a report.</summary>
     private async Task<BranchReport> CarryOutAsync(BranchOrder order, CancellationToken cancellation)
     {
         var (_, branch) = _branches[order.Branch];

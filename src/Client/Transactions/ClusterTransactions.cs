@@ -30,23 +30,25 @@ public sealed class ClusterTransactions : IClusterTransactions
     public ClusterTransactions WithQuorumOf(string group)
     {
         TextLimit.Check(group, SessionLimits.Name, "the name of a group", nameof(group));
-        return SessionLimits.ObjectionToName(group) is { } why
-            ? throw new ArgumentException(why, nameof(group))
-            : new ClusterTransactions(_state, group);
+        if (SessionLimits.ObjectionToName(group) is { } why) throw new ArgumentException(why, nameof(group));
+        return new ClusterTransactions(_state, group);
     }
 
-    /// <summary>The store of the node on this machine.</summary>
-    public async Task<NodeStore> OpenNodeStoreAsync(CancellationToken cancellation = default) =>
-        new(_state.Link, (await MembershipCalls.GetAsync(_state.Link, cancellation).ConfigureAwait(false)).Node);
+    /// <summary>Returns the transactional store of the node on this machine.</summary>
+    public async Task<NodeStore> OpenNodeStoreAsync(CancellationToken cancellation = default)
+    {
+        var membership = await MembershipCalls.GetAsync(_state.Link, cancellation).ConfigureAwait(false);
+        return new NodeStore(_state.Link, membership.Node);
+    }
 
-    /// <summary>This cluster as a store in the transactions of a superior coordinator.</summary>
+    /// <summary>Returns this cluster as a store for the transactions of a superior coordinator.</summary>
     /// <param name="name">1 to 60 bytes without a slash. Each superior uses another name.</param>
     public SubordinateStore AsStore(string name)
     {
         TextLimit.Check(name, TransactionLimits.Participant, "the name of a store", nameof(name));
-        return TransactionEntries.IsParticipant(name)
-            ? new SubordinateStore(_state, name)
-            : throw new ArgumentException($"'{name}' has a slash, or is empty", nameof(name));
+        if (!TransactionEntries.IsParticipant(name))
+            throw new ArgumentException($"'{name}' has a slash, or is empty", nameof(name));
+        return new SubordinateStore(_state, name);
     }
 
     /// <summary>Begins a transaction. Without quorum it waits until there is one.</summary>
@@ -71,7 +73,7 @@ public sealed class ClusterTransactions : IClusterTransactions
                 if (response?.Answer is TransactionTold { Outcome: TransactionOutcome.Open } begun)
                 {
                     var transaction = new ClusterTransaction(connection, begun.Id);
-                    connection = null;
+                    connection = null; // The transaction owns the connection now.
                     return transaction;
                 }
 
@@ -96,7 +98,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// </param>
     /// <param name="text">A description for administrators; null for the name of this client.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="InvalidOperationException">There is no scope, or something else decides about it.</exception>
+    /// <exception cref="InvalidOperationException">There is no scope, or it has another coordinator.</exception>
     public async Task<ClusterTransaction> BeginInScopeAsync(
         TimeSpan? patience = null, string? text = null, CancellationToken cancellation = default)
     {
@@ -125,7 +127,8 @@ public sealed class ClusterTransactions : IClusterTransactions
             foreach (var store in stores)
                 try
                 {
-                    // A branch that was committed but not reported does no harm, so reporting it can wait.
+                    // Recover at once if branches are prepared. Otherwise contact the cluster only occasionally: a
+                    // branch that was committed but not reported does no harm, so reporting it can wait.
                     var isWanted = round % RoundsBetweenReports == 0
                         || (await store.ListPreparedAsync(cancellation).ConfigureAwait(false)).Count > 0;
                     if (isWanted) await RecoverAsync(store, cancellation).ConfigureAwait(false);
@@ -154,6 +157,8 @@ public sealed class ClusterTransactions : IClusterTransactions
         BranchReport[] reports = [.. prepared.Where(TransactionEntries.IsBranch)
             .Select(branch => new BranchReport(store.Name, branch, BranchState.Prepared))];
         var ended = 0;
+        // Each round reports a batch of branches, and ends those that the cluster has decided. Their results are
+        // reported in the next round. The first round runs even if there is nothing to report.
         for (var call = 1UL; call == 1 || reports.Length > 0; call++)
         {
             var recover = new RecoverBranches(store.Name, [.. reports.Take(TransactionLimits.Branches)]);
@@ -172,9 +177,11 @@ public sealed class ClusterTransactions : IClusterTransactions
     }
 
     /// <summary>Lists the transactions that the cluster has not finished. Only an administrator may see them.</summary>
-    public async Task<IReadOnlyList<TransactionInfo>> ListAsync(CancellationToken cancellation = default) =>
-        TransactionInfo.Read(
-            await _state.ListAsync(TransactionEntries.Prefix, cancellation).ConfigureAwait(false));
+    public async Task<IReadOnlyList<TransactionInfo>> ListAsync(CancellationToken cancellation = default)
+    {
+        var entries = await _state.ListAsync(TransactionEntries.Prefix, cancellation).ConfigureAwait(false);
+        return TransactionInfo.Read(entries);
+    }
 
     /// <summary>
     /// Rolls an open transaction back, or forgets its heuristic outcome. Only an administrator may do so.
@@ -182,7 +189,8 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// <returns>False if it is neither open, nor contradicted, nor decided by hand.</returns>
     public async Task<bool> ResolveAsync(string id, CancellationToken cancellation = default)
     {
-        var known = (await ListAsync(cancellation).ConfigureAwait(false))
+        var transactions = await ListAsync(cancellation).ConfigureAwait(false);
+        var known = transactions
             .Where(each => each.Id == id)
             .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt))
             .ToArray();
@@ -196,11 +204,15 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// later decides differently, it is informed. Only an administrator may do this.
     /// </summary>
     /// <returns>False if it does not wait for a superior.</returns>
-    public async Task<bool> ForceAsync(string id, bool isCommit, CancellationToken cancellation = default) =>
-        (await ListAsync(cancellation).ConfigureAwait(false))
-            .FirstOrDefault(each => each.Id == id && each.Progress == TransactionProgress.InDoubt)?.Superior is { } own
-        && await AsStore(own.Participant).DecideAsync(own.Branch, isCommit, isHeuristic: true, cancellation)
+    public async Task<bool> ForceAsync(string id, bool isCommit, CancellationToken cancellation = default)
+    {
+        var transactions = await ListAsync(cancellation).ConfigureAwait(false);
+        var inDoubt = transactions.FirstOrDefault(
+            each => each.Id == id && each.Progress == TransactionProgress.InDoubt);
+        if (inDoubt?.Superior is not { } own) return false;
+        return await AsStore(own.Participant).DecideAsync(own.Branch, isCommit, isHeuristic: true, cancellation)
             .ConfigureAwait(false);
+    }
 
     IClusterTransactions IClusterTransactions.WithQuorumOf(string group) => WithQuorumOf(group);
 

@@ -70,8 +70,15 @@ public sealed class DatabaseBranch : ITransactionBranch
     /// transaction that had already failed, or an explicit rollback code (class 40 and XA_RB*). Any other error may
     /// have occurred after the commit record was written, like PostgreSQL's PANIC 58030 for a failed fsync.
     /// </summary>
-    private static bool IsRefusal(string? state) =>
-        state is (['2', '3', _, _, _] or "25P02" or ['4', '0', _, _, _] or ['X', 'A', '1', _, _]) and not "40003";
+    private static bool IsRefusal(string? state) => state switch
+    {
+        "40003" => false, // Statement completion unknown.
+        ['2', '3', _, _, _] => true, // Integrity constraint violation.
+        "25P02" => true, // The transaction had already failed.
+        ['4', '0', _, _, _] => true, // Transaction rollback.
+        ['X', 'A', '1', _, _] => true, // XA_RB*.
+        _ => false,
+    };
 
     private async Task<bool> EndAsync(bool isCommit, CancellationToken cancellation)
     {

@@ -16,8 +16,8 @@ public abstract class DatabaseStore(string name, DbDataSource source) : ITransac
     /// <inheritdoc/>
     public async Task<ITransactionBranch> BeginAsync(string branch, CancellationToken cancellation)
     {
-        var begun = new DatabaseBranch(
-            this, await source.OpenConnectionAsync(cancellation).ConfigureAwait(false), branch);
+        var connection = await source.OpenConnectionAsync(cancellation).ConfigureAwait(false);
+        var begun = new DatabaseBranch(this, connection, branch);
         try
         {
             await BeginAsync(begun.Connection, branch, cancellation).ConfigureAwait(false);

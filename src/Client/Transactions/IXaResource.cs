@@ -1,7 +1,7 @@
 namespace Ocf.Client;
 
 /// <summary>
-/// One connection to a resource manager that speaks X/Open XA (paper 4.3.6). To dispose it is <c>xa_close</c>. An
+/// One connection to an X/Open XA resource manager (paper 4.3.6). Disposing it corresponds to <c>xa_close</c>. An
 /// exception counts as <see cref="XaCode.ResourceUnavailable"/>.
 /// </summary>
 public interface IXaResource : IAsyncDisposable
@@ -9,7 +9,7 @@ public interface IXaResource : IAsyncDisposable
     /// <summary><c>xa_start</c>: the work on this connection belongs to the branch from now on.</summary>
     Task<XaCode> StartAsync(Xid xid, XaStart how, CancellationToken cancellation);
 
-    /// <summary><c>xa_end</c>: the work on this connection belongs to the branch no longer.</summary>
+    /// <summary><c>xa_end</c>: later work on this connection no longer belongs to the branch.</summary>
     Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation);
 
     /// <summary><c>xa_prepare</c>.</summary>
@@ -60,9 +60,10 @@ public enum XaEnd
 /// <param name="Qualifier">Its <c>bqual</c>, of 1 to 64 bytes.</param>
 public sealed record Xid(int Format, string Transaction, string Qualifier)
 {
-    /// <summary>The letters "Ocf".</summary>
+    /// <summary>The format id of Ocf's branches: the letters "Ocf" in ASCII.</summary>
     public const int OcfFormat = 0x4f6366;
 
+    /// <summary>Converts a branch name of the form <c>TRANSACTION/QUALIFIER</c> into an XA id.</summary>
     internal static Xid Of(string branch) => branch.Split('/', 2) is [var transaction, var qualifier]
         ? new Xid(OcfFormat, transaction, qualifier)
         : throw new ArgumentException($"'{branch}' is no branch of a cluster", nameof(branch));

@@ -4,12 +4,15 @@ using System.Text;
 
 namespace Ocf.Client;
 
-/// <summary>A MariaDB database that takes part in transactions, by its XA statements.</summary>
+/// <summary>A MariaDB database that takes part in transactions through its XA statements.</summary>
 /// <param name="name">See <see cref="ITransactionStore.Name"/>.</param>
 /// <param name="source">Opens connections to it, as a <c>MySqlDataSource</c> does.</param>
 public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseStore(name, source)
 {
-    /// <summary>The XA format id that distinguishes Ocf's branches from those of other transaction managers.</summary>
+    /// <summary>
+    /// The XA format id that distinguishes Ocf's branches from those of other transaction managers:
+    /// <see cref="Xid.OcfFormat"/> in decimal.
+    /// </summary>
     private const string Format = "5202790";
 
     /// <summary>The SQLSTATE for a branch that has ended, or belongs to another connection.</summary>
@@ -51,7 +54,8 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
         }
         catch (DbException fault) when (fault.SqlState is Missing or Over)
         {
-            // No other connection can end a branch while the connection that prepared it is still open.
+            // No other connection can end a branch while the connection that prepared it is still open. So the error
+            // counts as success only if the branch is no longer listed as prepared.
             var prepared = await ListPreparedAsync(connection, cancellation).ConfigureAwait(false);
             if (prepared.Contains(branch)) throw;
         }
@@ -79,6 +83,7 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     protected override async Task<IReadOnlyList<string>> ListPreparedAsync(
         DbConnection connection, CancellationToken cancellation)
     {
+        // The columns are formatID, gtrid_length, bqual_length and data, which is the gtrid followed by the bqual.
         var rows = await connection.AskAsync("XA RECOVER", cancellation).ConfigureAwait(false);
         return
         [

@@ -29,8 +29,11 @@ public sealed class NodeStore : ITransactionStore
     }
 
     /// <inheritdoc/>
-    public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation) =>
-        (await AskAsync<BranchesTold>(new ListBranches(), cancellation).ConfigureAwait(false)).Branches;
+    public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation)
+    {
+        var response = await AskAsync<BranchesTold>(new ListBranches(), cancellation).ConfigureAwait(false);
+        return response.Branches;
+    }
 
     /// <inheritdoc/>
     public Task<bool> CommitAsync(string branch, CancellationToken cancellation) =>
@@ -40,6 +43,7 @@ public sealed class NodeStore : ITransactionStore
     public Task<bool> RollbackAsync(string branch, CancellationToken cancellation) =>
         EndAsync(new EndBranch(branch, IsCommit: false), cancellation);
 
+    /// <summary>Sends one request on a new connection, and returns its answer.</summary>
     internal async Task<T> AskAsync<T>(ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer
     {
@@ -51,6 +55,9 @@ public sealed class NodeStore : ITransactionStore
         return response?.Answer as T ?? throw new OutcomeUnknownException(connection.WhyUnanswered);
     }
 
-    private async Task<bool> EndAsync(EndBranch end, CancellationToken cancellation) =>
-        (await AskAsync<BranchTold>(end, cancellation).ConfigureAwait(false)).State == BranchState.Done;
+    private async Task<bool> EndAsync(EndBranch end, CancellationToken cancellation)
+    {
+        var response = await AskAsync<BranchTold>(end, cancellation).ConfigureAwait(false);
+        return response.State == BranchState.Done;
+    }
 }

@@ -11,10 +11,12 @@ public sealed class NodeStoreBranch : ITransactionBranch
     private readonly NodeStore _store;
     private readonly string _branch;
 
-    // The idempotency key. The branch name cannot serve as one, because an XA transaction manager may reuse names.
+    // The branch name cannot serve as this key, because an XA transaction manager may reuse names.
     private readonly string _idempotencyKey = ClientEnvironment.NewName();
     private readonly SortedDictionary<string, StoreValue> _reads = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string?> _writes = new(StringComparer.Ordinal);
+
+    // Set once a one-phase commit has been attempted, so that a further request is marked as a retry.
     private bool _mayBeCommitted;
 
     internal NodeStoreBranch(NodeStore store, string branch)
@@ -29,7 +31,9 @@ public sealed class NodeStoreBranch : ITransactionBranch
         if (_writes.TryGetValue(key, out var written)) return written;
         if (_reads.TryGetValue(key, out var known)) return known.Value;
         var response = await _store.AskAsync<StoreTold>(new ReadStore([key]), cancellation).ConfigureAwait(false);
-        return (_reads[key] = response.Entries[0]).Value;
+        var entry = response.Entries[0];
+        _reads[key] = entry;
+        return entry.Value;
     }
 
     /// <summary>Changes an entry when the transaction commits.</summary>
@@ -38,10 +42,11 @@ public sealed class NodeStoreBranch : ITransactionBranch
     public void Set(string key, string? value) => _writes[key] = value;
 
     /// <inheritdoc/>
-    public async Task<BranchVote> PrepareAsync(CancellationToken cancellation) =>
-        await PrepareAsync(isAlone: false, cancellation).ConfigureAwait(false) == BranchState.ReadOnly
-            ? BranchVote.ReadOnly
-            : BranchVote.Prepared;
+    public async Task<BranchVote> PrepareAsync(CancellationToken cancellation)
+    {
+        var state = await PrepareAsync(isAlone: false, cancellation).ConfigureAwait(false);
+        return state == BranchState.ReadOnly ? BranchVote.ReadOnly : BranchVote.Prepared;
+    }
 
     /// <inheritdoc/>
     /// <remarks>It can be called again after an unknown outcome: the store commits the branch at most once.</remarks>
@@ -56,6 +61,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
     /// <summary>Does nothing: the store knows nothing of a branch before that is prepared.</summary>
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
+    /// <summary>Sends the reads and writes to the store, which prepares them, or commits them in one phase.</summary>
     private async Task<BranchState> PrepareAsync(bool isAlone, CancellationToken cancellation)
     {
         StoreRead[] reads = [.. _reads.Select(read => new StoreRead(read.Key, read.Value.Version))];
@@ -64,8 +70,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
         _mayBeCommitted |= isAlone;
         var response = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
         if (response.State == BranchState.Unreachable) throw new OutcomeUnknownException(response.Why);
-        return response.State != BranchState.Refused
-            ? response.State
-            : throw new TransactionRolledBackException(response.Why);
+        if (response.State == BranchState.Refused) throw new TransactionRolledBackException(response.Why);
+        return response.State;
     }
 }

@@ -40,7 +40,9 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         // no commit.
         const string sql = "SELECT pg_current_xact_id_if_assigned()::text, (pg_is_in_recovery() OR "
             + $"current_setting('transaction_read_only')::bool AND {ForeignUse} = 'read')::text";
-        var row = (await connection.AskAsync(sql, cancellation).ConfigureAwait(false))[0];
+        var rows = await connection.AskAsync(sql, cancellation).ConfigureAwait(false);
+        // The first column is the transaction id, or empty. The second says whether no commit is needed.
+        var row = rows[0];
         if (row is ["", "true"])
         {
             await connection.RunAsync("ROLLBACK", cancellation).ConfigureAwait(false);
@@ -59,7 +61,8 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         // Deferred triggers can raise any SQLSTATE, so they run before COMMIT. This also fails after a statement that
         // failed, where COMMIT would roll back without an error.
         const string sql = $"SET CONSTRAINTS ALL IMMEDIATE; SELECT {ForeignUse}";
-        var foreignUse = (await connection.AskBeforeCommitAsync(sql, cancellation).ConfigureAwait(false))[0][0];
+        var rows = await connection.AskBeforeCommitAsync(sql, cancellation).ConfigureAwait(false);
+        var foreignUse = rows[0][0];
         try
         {
             await connection.RunAsync("COMMIT", cancellation).ConfigureAwait(false);
@@ -82,7 +85,7 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         }
         catch (DbException fault) when (fault.SqlState == Missing)
         {
-            // Another client was faster, or a person has rolled it back by hand.
+            // Another client has ended the branch first, or an administrator has rolled it back by hand.
             if (isCommit && _numbers.TryGetValue(branch, out var number))
             {
                 var status = await connection.AskAsync($"SELECT pg_xact_status('{number}')", cancellation)
@@ -100,7 +103,8 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         DbConnection connection, CancellationToken cancellation)
     {
         const string sql = "SELECT gid FROM pg_prepared_xacts WHERE database = current_database()";
-        return [.. (await connection.AskAsync(sql, cancellation).ConfigureAwait(false)).Select(row => row[0])];
+        var rows = await connection.AskAsync(sql, cancellation).ConfigureAwait(false);
+        return [.. rows.Select(row => row[0])];
     }
 
     private static string Quote(string branch) => $"'{branch.Replace("'", "''", StringComparison.Ordinal)}'";

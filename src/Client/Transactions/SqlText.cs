@@ -37,7 +37,7 @@ internal static class SqlText
     }
 
     /// <summary>Runs the last statement before a commit. If it fails in any way, no commit is sent.</summary>
-    /// <exception cref="TransactionRolledBackException">It has failed.</exception>
+    /// <exception cref="TransactionRolledBackException">The statement has failed.</exception>
     public static async Task<IReadOnlyList<string[]>> AskBeforeCommitAsync(
         this DbConnection connection, string sql, CancellationToken cancellation)
     {

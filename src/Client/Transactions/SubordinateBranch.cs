@@ -2,7 +2,10 @@ using Ocf.Groups;
 
 namespace Ocf.Client;
 
-/// <summary>A transaction about which a superior coordinator decides (<see cref="SubordinateStore"/>).</summary>
+/// <summary>
+/// Presents a whole cluster transaction as one branch of a superior coordinator, which decides its outcome
+/// (<see cref="SubordinateStore"/>).
+/// </summary>
 public sealed class SubordinateBranch : ITransactionBranch
 {
     private readonly SubordinateStore _store;
@@ -20,30 +23,37 @@ public sealed class SubordinateBranch : ITransactionBranch
     public ClusterTransaction Transaction { get; }
 
     /// <inheritdoc/>
-    public async Task<BranchVote> PrepareAsync(CancellationToken cancellation) =>
-        await Transaction.RunAsync(new SuperiorBranch(_store.Name, _branch), cancellation).ConfigureAwait(false)
-            == TransactionOutcome.Prepared
-            ? BranchVote.Prepared
-            : BranchVote.ReadOnly;
+    public async Task<BranchVote> PrepareAsync(CancellationToken cancellation)
+    {
+        var superior = new SuperiorBranch(_store.Name, _branch);
+        var outcome = await Transaction.RunAsync(superior, cancellation).ConfigureAwait(false);
+        return outcome == TransactionOutcome.Prepared ? BranchVote.Prepared : BranchVote.ReadOnly;
+    }
 
     /// <inheritdoc/>
     public Task CommitAtOnceAsync(CancellationToken cancellation) => Transaction.RunAsync(superior: null, cancellation);
 
     /// <inheritdoc/>
-    public async Task<bool> CommitAsync(CancellationToken cancellation) => Transaction.IsPrepared
-        ? await _store.CommitAsync(_branch, cancellation).ConfigureAwait(false)
-            && await Transaction.FinishAsync(BranchAction.Commit, cancellation).ConfigureAwait(false)
-        : throw new InvalidOperationException("the branch is not prepared");
+    public async Task<bool> CommitAsync(CancellationToken cancellation)
+    {
+        if (!Transaction.IsPrepared) throw new InvalidOperationException("the branch is not prepared");
+        // Record the decision in the cluster first, and then apply it to the stores.
+        if (!await _store.CommitAsync(_branch, cancellation).ConfigureAwait(false)) return false;
+        return await Transaction.FinishAsync(BranchAction.Commit, cancellation).ConfigureAwait(false);
+    }
 
     /// <inheritdoc/>
     public async Task<bool> RollbackAsync(CancellationToken cancellation)
     {
-        // If it was prepared without this client's knowledge, the superior finds it when it recovers.
-        if (Transaction.IsPrepared)
-            return await _store.RollbackAsync(_branch, cancellation).ConfigureAwait(false)
-                && await Transaction.FinishAsync(BranchAction.Rollback, cancellation).ConfigureAwait(false);
-        await DisposeAsync().ConfigureAwait(false);
-        return true;
+        if (!Transaction.IsPrepared)
+        {
+            // If the transaction was prepared without this client's knowledge, the superior's recovery finds it.
+            await DisposeAsync().ConfigureAwait(false);
+            return true;
+        }
+
+        if (!await _store.RollbackAsync(_branch, cancellation).ConfigureAwait(false)) return false;
+        return await Transaction.FinishAsync(BranchAction.Rollback, cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>

@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// A cluster as one store of a superior coordinator (paper 4.3.6): each branch is a whole transaction here, with stores
-/// that the superior knows nothing of. The superior can be another cluster, this one, or another transaction manager.
+/// Presents a cluster as one store of a superior coordinator (paper 4.3.6). Each branch is a whole transaction here,
+/// with stores that the superior does not know. The superior can be this or another cluster, or any other transaction
+/// manager.
 /// </summary>
 public sealed class SubordinateStore : ITransactionStore
 {
@@ -21,7 +22,7 @@ public sealed class SubordinateStore : ITransactionStore
     public string Name { get; }
 
     /// <summary>Begins a transaction that stands for a branch of the superior. It has a minute to prepare.</summary>
-    /// <param name="branch">The superior's name for it, of 1 to 100 bytes.</param>
+    /// <param name="branch">The superior's name for the branch, of 1 to 100 bytes.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public async Task<SubordinateBranch> BeginAsync(string branch, CancellationToken cancellation = default)
     {
@@ -33,8 +34,11 @@ public sealed class SubordinateStore : ITransactionStore
     }
 
     /// <inheritdoc/>
-    public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation) =>
-        ((SubordinatesListed)await AskAsync(new ListSubordinates(Name), cancellation).ConfigureAwait(false)).Branches;
+    public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation)
+    {
+        var answer = await AskAsync(new ListSubordinates(Name), cancellation).ConfigureAwait(false);
+        return ((SubordinatesListed)answer).Branches;
+    }
 
     /// <inheritdoc/>
     public Task<bool> CommitAsync(string branch, CancellationToken cancellation) =>
@@ -47,18 +51,24 @@ public sealed class SubordinateStore : ITransactionStore
     async Task<ITransactionBranch> ITransactionStore.BeginAsync(string branch, CancellationToken cancellation) =>
         await BeginAsync(branch, cancellation).ConfigureAwait(false);
 
+    /// <summary>Records the decision for a prepared branch. A heuristic one is forced by an administrator.</summary>
+    /// <returns>Whether the cluster confirms the commit or rollback.</returns>
     internal async Task<bool> DecideAsync(
-        string branch, bool isCommit, bool isHeuristic, CancellationToken cancellation) =>
-        await AskAsync(new DecideSubordinate(Name, branch, isCommit, isHeuristic), cancellation).ConfigureAwait(false)
-            is TransactionTold { Outcome: TransactionOutcome.Committed or TransactionOutcome.RolledBack };
+        string branch, bool isCommit, bool isHeuristic, CancellationToken cancellation)
+    {
+        var request = new DecideSubordinate(Name, branch, isCommit, isHeuristic);
+        var answer = await AskAsync(request, cancellation).ConfigureAwait(false);
+        return answer is TransactionTold { Outcome: TransactionOutcome.Committed or TransactionOutcome.RolledBack };
+    }
 
     private async Task<Message> AskAsync(ClientRequest request, CancellationToken cancellation)
     {
         using var connection = await _state.Link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
-        var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
-        return answer is null or TransactionTold { Outcome: TransactionOutcome.Unavailable }
-            ? throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"))
-            : answer;
+        var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+        var answer = response?.Answer;
+        if (answer is null or TransactionTold { Outcome: TransactionOutcome.Unavailable })
+            throw new NodeUnavailableException(_state.Link.AtNode("the node has no quorum, or does not answer"));
+        return answer;
     }
 }

@@ -3,7 +3,7 @@ using Ocf.Groups;
 
 namespace Ocf.Client;
 
-/// <summary>How far a transaction has come.</summary>
+/// <summary>The state of an unfinished transaction.</summary>
 public enum TransactionProgress
 {
     /// <summary>The transaction is undecided. Its branches may be prepared.</summary>
@@ -27,10 +27,10 @@ public enum TransactionProgress
 
 /// <summary>Describes a transaction that the cluster has not finished.</summary>
 /// <param name="Id">The id of the transaction, which is the prefix of its branch names.</param>
-/// <param name="Progress">How far it has come.</param>
+/// <param name="Progress">The state of the transaction.</param>
 /// <param name="Began">The start time by the clock of the client's node; null if the client did not report it.</param>
 /// <param name="Program">The name of the client, and its process.</param>
-/// <param name="Node">The node of the client, while it is open.</param>
+/// <param name="Node">The node of the client, while the transaction is open.</param>
 /// <param name="Stores">The stores involved; empty while the transaction is open.</param>
 public sealed record TransactionInfo(
     string Id,
@@ -40,7 +40,7 @@ public sealed record TransactionInfo(
     string Node,
     IReadOnlyList<string> Stores)
 {
-    /// <summary>The branch of a superior transaction for which it stands; null if it waits for none.</summary>
+    /// <summary>The superior's branch that this transaction represents; null if it waits for no superior.</summary>
     public SuperiorBranch? Superior { get; init; }
 
     /// <summary>The keys of the entries in the replicated state that record this transaction.</summary>
@@ -57,17 +57,16 @@ public sealed record TransactionInfo(
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
         TransactionInfo[] subordinates = [.. ReadSubordinates(entries, domain)];
         var inDoubt = subordinates.Where(each => each.Progress == TransactionProgress.InDoubt).Select(each => each.Id);
-        return
-        [
-            .. subordinates,
-            .. from entry in entries
-               where entry.Key.StartsWith(TransactionEntries.OpenPrefix, StringComparison.Ordinal)
-               let id = TransactionEntries.BranchPrefixOf(domain) + entry.Key[TransactionEntries.OpenPrefix.Length..]
-               select Of(id, TransactionProgress.Open, [entry], stores: []),
-            .. ReadBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
-                .ExceptBy(inDoubt, each => each.Id),
-            .. ReadBranches(entries, TransactionEntries.ContradictedPrefix, TransactionProgress.Contradicted),
-        ];
+        var open =
+            from entry in entries
+            where entry.Key.StartsWith(TransactionEntries.OpenPrefix, StringComparison.Ordinal)
+            let id = TransactionEntries.BranchPrefixOf(domain) + entry.Key[TransactionEntries.OpenPrefix.Length..]
+            select Of(id, TransactionProgress.Open, [entry], stores: []);
+        var committing = ReadBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
+            .ExceptBy(inDoubt, each => each.Id);
+        var contradicted =
+            ReadBranches(entries, TransactionEntries.ContradictedPrefix, TransactionProgress.Contradicted);
+        return [.. subordinates, .. open, .. committing, .. contradicted];
     }
 
     private static IEnumerable<TransactionInfo> ReadSubordinates(IReadOnlyList<Entry> entries, string domain)
@@ -83,14 +82,17 @@ public sealed record TransactionInfo(
                 _ => TransactionProgress.Contradicted,
             };
             var id = TransactionEntries.BranchPrefixOf(domain) + known.Name;
+            // The rest of the key is the name that the superior uses for this cluster, and then its branch name.
             var parts = entry.Key[TransactionEntries.SubordinatePrefix.Length..].Split(TransactionEntries.Separator, 2);
-            yield return Of(id, progress, [entry with { Value = known.Text }], stores: []) with
-            {
-                Superior = new SuperiorBranch(parts[0], parts[^1]),
-            };
+            var transaction = Of(id, progress, [entry with { Value = known.Text }], stores: []);
+            yield return transaction with { Superior = new SuperiorBranch(parts[0], parts[^1]) };
         }
     }
 
+    /// <summary>
+    /// Groups the branch entries under a prefix by transaction. After the prefix, a key has the store's name and then
+    /// the transaction's id.
+    /// </summary>
     private static IEnumerable<TransactionInfo> ReadBranches(
         IReadOnlyList<Entry> entries, string prefix, TransactionProgress progress) =>
         from entry in entries
@@ -105,11 +107,13 @@ public sealed record TransactionInfo(
         string id, TransactionProgress progress, IReadOnlyList<Entry> entries, IReadOnlyList<string> stores)
     {
         var entry = entries[0];
+        // The value normally comes from Describe: a timestamp, a space, and the client's name.
         var words = entry.Value.Split(' ', 2);
         var isDated = DateTimeOffset.TryParse(
             words[0], CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var began);
-        return new TransactionInfo(
-            id, progress, isDated ? began : null, isDated ? words[^1] : entry.Value, entry.Holder, stores)
+        DateTimeOffset? startTime = isDated ? began : null;
+        var program = isDated ? words[^1] : entry.Value;
+        return new TransactionInfo(id, progress, startTime, program, entry.Holder, stores)
         {
             Keys = [.. entries.Select(each => each.Key)],
         };

@@ -20,8 +20,12 @@ public sealed class XaBranch : ITransactionBranch
     // A call has failed, so work that the client believes is done may be missing.
     private bool _isRollbackOnly;
 
-    internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> open) =>
-        (_xid, Resource, _open) = (xid, resource, open);
+    internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> open)
+    {
+        _xid = xid;
+        Resource = resource;
+        _open = open;
+    }
 
     /// <summary>The connection that has begun the branch. The work on it belongs to the transaction.</summary>
     public IXaResource Resource { get; }
@@ -65,7 +69,8 @@ public sealed class XaBranch : ITransactionBranch
     {
         await EndWorkAsync(cancellation).ConfigureAwait(false);
         var code = await Resource.PrepareAsync(_xid, cancellation).ConfigureAwait(false);
-        _isUnprepared = !(code is XaCode.Ok or XaCode.ReadOnly or XaCode.UnknownXid || IsRollback(code));
+        var isPreparedOrEnded = code is XaCode.Ok or XaCode.ReadOnly or XaCode.UnknownXid || IsRollback(code);
+        _isUnprepared = !isPreparedOrEnded;
         return code switch
         {
             XaCode.Ok => BranchVote.Prepared,
@@ -80,7 +85,9 @@ public sealed class XaBranch : ITransactionBranch
     {
         await EndWorkAsync(cancellation).ConfigureAwait(false);
         var code = await Resource.CommitAsync(_xid, isOnePhase: true, cancellation).ConfigureAwait(false);
-        _isUnprepared = code is XaCode.Retry or < XaCode.Ok and not (XaCode.ResourceError or XaCode.UnknownXid);
+        // XA errors are negative. All but these two may leave the branch open, so that it still needs a rollback.
+        var mayBeOpenAfterError = code is < XaCode.Ok and not (XaCode.ResourceError or XaCode.UnknownXid);
+        _isUnprepared = code == XaCode.Retry || mayBeOpenAfterError;
         if (code is XaCode.HeuristicCommit or XaCode.HeuristicRollback)
             await ForgetAsync(cancellation).ConfigureAwait(false);
         if (code is XaCode.Ok or XaCode.HeuristicCommit) return;
@@ -112,7 +119,8 @@ public sealed class XaBranch : ITransactionBranch
         var code = await Resource.RollbackAsync(_xid, cancellation).ConfigureAwait(false);
         if (code == XaCode.HeuristicRollback) await ForgetAsync(cancellation).ConfigureAwait(false);
         if (code is XaCode.Ok or XaCode.UnknownXid or XaCode.HeuristicRollback || IsRollback(code)) return true;
-        return IsHeuristic(code) ? false : throw new XaException("xa_rollback", code);
+        if (IsHeuristic(code)) return false;
+        throw new XaException("xa_rollback", code);
     }
 
     /// <inheritdoc/>
@@ -137,15 +145,18 @@ public sealed class XaBranch : ITransactionBranch
         _working.Add((Resource, false));
     }
 
+    /// <summary>Joins, suspends or resumes a connection. If that fails, the branch can only be rolled back.</summary>
     private async Task ChangeAsync(string call, Func<Task<XaCode>> ask)
     {
         // Set the flag before the call, so that an exception invalidates the branch just as an error code does.
         var wasSpoilt = _isRollbackOnly;
         _isRollbackOnly = true;
-        if (await ask().ConfigureAwait(false) is not XaCode.Ok and var code) throw FaultOf(call, code);
+        var code = await ask().ConfigureAwait(false);
+        if (code != XaCode.Ok) throw FaultOf(call, code);
         _isRollbackOnly = wasSpoilt;
     }
 
+    /// <summary>Removes and returns the last associated connection; null if there is none.</summary>
     private IXaResource? TakeWorking()
     {
         if (_working is not [.., var (connection, _)]) return null;
