@@ -35,7 +35,7 @@ internal sealed class ReplacedAgents(AgentHost agents, FenceRunner power)
     {
         if (AgentName.TryParse(agent) is not { } name || agents.WhyNotRunnable(name) is not null) return false;
         if (!name.IsService) return true;
-        // Whether a system service is installed shows only when it is validated.
+        // For a system service, the validate-all action reports whether it is installed.
         var run = await agents.RunAsync(new AgentInvocation(name, name.Type, "validate-all", AgentHost.DefaultTimeout));
         return !run.HasExited(AgentVerdict.NotInstalled);
     }

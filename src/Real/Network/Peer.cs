@@ -10,16 +10,18 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class Peer : IDisposable
 {
-    /// <summary>So many session ids of the peer are remembered.</summary>
+    /// <summary>How many session ids of the peer are remembered before this side changes its own id.</summary>
     public const int MaxPaired = 16;
 
     private static readonly TimeSpan GreetingGap = TimeSpan.FromMilliseconds(20);
 
     private readonly byte _self;
 
-    // The ids of the peer that have had a session with Own.
+    // The peer's session ids with which this node's current id has formed a session.
     private readonly List<UInt128> _paired = [];
     private ClusterKey _key;
+
+    // Stopwatch timestamps of the last greeting and the last answer; zero if the next one may be sent at once.
     private long _greeted;
     private long _answered;
 
@@ -44,17 +46,19 @@ internal sealed class Peer : IDisposable
     /// <summary>Whether the peer's answer had the flag <see cref="Handshake.OpensBundles"/>.</summary>
     public bool OpensBundles { get; set; }
 
-    /// <summary>The number of the next message that has to be cut in pieces.</summary>
+    /// <summary>The number of the next message, by which the peer matches its fragments.</summary>
     public uint NextMessage { get; set; }
 
     /// <summary>
-    /// Whether to greet now. A dead peer costs a packet each 20 ms at most, however often we try to send.
+    /// Returns whether a greeting may be sent now, and if so counts it as sent. This limits the traffic to a dead peer
+    /// to one packet every 20 ms.
     /// </summary>
     public bool MayGreet() => May(ref _greeted);
 
-    /// <summary>Whether to answer now: replayed greetings must not make this node send a flood.</summary>
+    /// <summary>Rate-limits answers in the same way, so that replayed greetings cannot cause a flood.</summary>
     public bool MayAnswer() => May(ref _answered);
 
+    /// <summary>Whether the current session is with this session id of the peer.</summary>
     public bool Knows(ReadOnlySpan<byte> session) => Session is { } known && session.SequenceEqual(known.Theirs);
 
     /// <summary>
@@ -84,6 +88,7 @@ internal sealed class Peer : IDisposable
         return isRenewed;
     }
 
+    /// <summary>Switches to another cluster key, and keeps the session.</summary>
     public void Replace(ClusterKey key)
     {
         _key = key;

@@ -13,6 +13,8 @@ internal sealed class PeerSession : IDisposable
     private const int KeyLength = 32;
 
     private readonly byte[] _own;
+
+    // The key derivation contexts of the two directions.
     private readonly byte[] _outward;
     private readonly byte[] _inward;
     private readonly ReplayWindow _window = new();
@@ -62,7 +64,8 @@ internal sealed class PeerSession : IDisposable
         _sending.Seal(_last.Counter, header, plain, frame[FrameHeader.Length..], _last.Digest(header));
     }
 
-    /// <summary>Decrypts into <paramref name="plain"/>; says what is wrong with the packet, if anything is.</summary>
+    /// <summary>Decrypts a packet into <paramref name="plain"/>.</summary>
+    /// <returns>Why the packet must be dropped, or <see cref="FrameFault.None"/>.</returns>
     public FrameFault TryOpen(ReadOnlySpan<byte> frame, in FrameHeader header, Span<byte> plain)
     {
         var counter = header.Counter;
@@ -87,10 +90,12 @@ internal sealed class PeerSession : IDisposable
         _sending = CipherOf(key, _outward);
     }
 
-    /// <summary>From now on the session knows these keys only.</summary>
+    /// <summary>
+    /// Replaces the accepted keys. If the key for sending is not among them, the oldest of them is used instead.
+    /// </summary>
     public void Replace(ClusterKey key)
     {
-        HasShown = [.. key.Known.Select(each => _key.IndexOf(each) is >= 0 and var index && HasShown[index])];
+        HasShown = [.. key.Known.Select(WasProved)];
         if (key.IndexOf(_sendingKey) < 0) SendWith(key.Known[^1]);
         foreach (var cipher in _receiving) cipher.Dispose();
         _key = key;
@@ -102,6 +107,12 @@ internal sealed class PeerSession : IDisposable
         _digests.Dispose();
         _sending.Dispose();
         foreach (var key in _receiving) key.Dispose();
+    }
+
+    private bool WasProved(ClusterKey candidate)
+    {
+        var index = _key.IndexOf(candidate);
+        return index >= 0 && HasShown[index];
     }
 
     private static PacketCipher CipherOf(ClusterKey key, byte[] direction) =>

@@ -3,16 +3,16 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// Reassembles the long messages of one sender from their pieces (fragments). At most <see cref="MaxOpen"/> messages
+/// Reassembles the long messages of one sender from their fragments (chunks). At most <see cref="MaxOpen"/> messages
 /// can be incomplete at once. Beyond that the oldest is dropped, as if the network had lost it.
 /// </summary>
-/// <param name="chunkLength">The length of each piece but the last.</param>
+/// <param name="chunkLength">The length of each chunk but the last.</param>
 internal sealed class Reassembly(int chunkLength)
 {
     public const int MaxOpen = 8;
 
     /// <summary>
-    /// The maximum number of pieces in a message, chosen so that a set of pieces fits in one 64-bit word.
+    /// The maximum number of chunks in a message, chosen so that a set of chunks fits in one 64-bit word.
     /// </summary>
     public const int MaxChunks = 64;
 
@@ -20,7 +20,7 @@ internal sealed class Reassembly(int chunkLength)
     private readonly Stack<Partial> _spare = new();
 
     /// <summary>
-    /// Adds a piece. Returns the whole message if this was its last missing piece, and otherwise null. The result is
+    /// Adds a chunk. Returns the whole message if this was its last missing chunk, and otherwise null. The result is
     /// valid only until the next call, because its buffer is reused: allocating one per message costs more than
     /// decrypting it.
     /// </summary>
@@ -70,7 +70,7 @@ internal sealed class Reassembly(int chunkLength)
 
         public int Length { get; set; }
 
-        /// <summary>A bit mask of the pieces that have not arrived yet.</summary>
+        /// <summary>A bit mask of the chunks that have not arrived yet.</summary>
         public ulong Missing { get; set; }
 
         public void Begin(uint message, int count, int length)

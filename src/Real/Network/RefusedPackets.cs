@@ -17,6 +17,8 @@ internal sealed class RefusedPackets
     private static readonly TimeSpan Gap = TimeSpan.FromMinutes(1);
 
     private readonly object _gate = new();
+
+    // A sender is a node index, or -1 if the packets name no node of this cluster.
     private readonly SortedDictionary<(FrameFault Fault, int Sender), Entry> _entries = [];
 
     /// <summary>Raised on the node's thread when a refusal should be reported.</summary>
@@ -28,8 +30,10 @@ internal sealed class RefusedPackets
         get
         {
             lock (_gate)
-                return [.. _entries.Where(each => !IsOver(each.Value.Last)).Select(
-                    each => Refusal(each.Key, each.Value))];
+            {
+                var recent = _entries.Where(each => !IsOver(each.Value.Last));
+                return [.. recent.Select(each => Refusal(each.Key, each.Value))];
+            }
         }
     }
 
@@ -42,7 +46,12 @@ internal sealed class RefusedPackets
         PacketRefusal refusal;
         lock (_gate)
         {
-            if (!_entries.TryGetValue(key, out var entry)) _entries.Add(key, entry = new Entry());
+            if (!_entries.TryGetValue(key, out var entry))
+            {
+                entry = new Entry();
+                _entries.Add(key, entry);
+            }
+
             entry.Count++;
             entry.Last = Stopwatch.GetTimestamp();
             if (entry.LastReported != 0 && !IsOver(entry.LastReported)) return;
@@ -72,6 +81,8 @@ internal sealed class RefusedPackets
     private sealed class Entry
     {
         public long Count;
+
+        // Stopwatch timestamps; zero for never.
         public long Last;
         public long LastReported;
     }

@@ -15,8 +15,11 @@ internal sealed class ReplayWindow
     private readonly ulong[] _seen = new ulong[Size / 64];
     private ulong _highest;
 
-    public bool HasSeen(ulong counter) => counter <= _highest && _highest - counter < Size
-        && (WordOf(counter) & BitOf(counter)) != 0;
+    public bool HasSeen(ulong counter)
+    {
+        var isInWindow = counter <= _highest && _highest - counter < Size;
+        return isInWindow && (WordOf(counter) & BitOf(counter)) != 0;
+    }
 
     /// <summary>
     /// Records the counter, and returns true if it is new and not too old. Call this only after the packet has been
@@ -24,7 +27,10 @@ internal sealed class ReplayWindow
     /// </summary>
     public bool TryAccept(ulong counter)
     {
-        if (counter == 0 || _highest >= Size && counter <= _highest - Size) return false;
+        // Counters start at 1.
+        if (counter == 0) return false;
+        var isTooOld = _highest >= Size && counter <= _highest - Size;
+        if (isTooOld) return false;
         if (HasSeen(counter)) return false;
         if (counter > _highest) Advance(counter);
         WordOf(counter) |= BitOf(counter);
@@ -35,6 +41,7 @@ internal sealed class ReplayWindow
 
     private static ulong BitOf(ulong counter) => 1UL << (int)(counter % 64);
 
+    /// <summary>Slides the window up to that counter. The bitmap is a ring, so reused bits are cleared.</summary>
     private void Advance(ulong counter)
     {
         if (counter - _highest >= Size)

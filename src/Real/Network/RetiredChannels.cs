@@ -43,7 +43,8 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel members, Secure
     }
 
     /// <summary>
-    /// Sends only to a node that has shown the retired key, because another would report a wrong key.
+    /// Sends a message on a retired channel, but only to a node that has proved that it has the retired key. Any other
+    /// node would report a wrong key.
     /// </summary>
     public void Send(NodeId to, Message message, ReadOnlySpan<byte> encoded)
     {

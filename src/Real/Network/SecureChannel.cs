@@ -8,13 +8,15 @@ namespace Ocf.Real;
 /// each peer, encryption, and fragmentation. It uses no socket, so it can be tested with plain bytes. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// A message longer than a packet is split into pieces here rather than by IP, because firewalls may drop IP fragments.
+/// A message longer than a packet is split into chunks here rather than by IP, because firewalls may drop IP fragments.
 /// </remarks>
 internal sealed class SecureChannel : IDisposable
 {
+    // An encrypted payload starts with the chunk's index (1 byte), the chunk count (1) and the message number (4).
     private const int ChunkHeader = 6;
+    private const int MessageNumberAt = 2;
 
-    /// <summary>The length of each piece of a message but the last.</summary>
+    /// <summary>The length of each chunk of a message but the last.</summary>
     public const int MaxChunk = FrameHeader.MaxFrame - FrameHeader.Length - PeerSession.TagLength - ChunkHeader;
 
     private readonly NodeId _self;
@@ -53,9 +55,10 @@ internal sealed class SecureChannel : IDisposable
     {
         if (FrameHeader.Read(frame, _key.Id, out var header) != FrameFault.None || header.Kind != FrameKind.Hello)
             return null;
-        if (header.Recipient != _self.Index || header.Sender >= _peers.Length || header.Sender == _self.Index
-            || _peers[header.Sender] is not null) return null;
-        var peer = _made[header.Sender] ??= new Peer(_key, _self, new NodeId(header.Sender));
+        var isFromOtherNode = header.Sender < _peers.Length && header.Sender != _self.Index;
+        if (header.Recipient != _self.Index || !isFromOtherNode) return null;
+        if (_peers[header.Sender] is not null) return null;
+        var peer = GetOrCreatePeer(new NodeId(header.Sender));
         return peer.Handshake.FindKey(frame) >= 0 ? peer.Node : null;
     }
 
@@ -88,10 +91,11 @@ internal sealed class SecureChannel : IDisposable
     /// <returns>The peers that have not proved it.</returns>
     public NodeSet AskForKey(bool isPrevious)
     {
+        var keyIndex = isPrevious ? ^1 : 0;
         var lacking = NodeSet.Empty;
         foreach (var peer in _peers)
         {
-            if (peer is null || peer.Session?.HasShown[isPrevious ? ^1 : 0] == true) continue;
+            if (peer is null || peer.Session?.HasShown[keyIndex] == true) continue;
             lacking += peer.Node;
             Greet(peer);
         }
@@ -128,10 +132,10 @@ internal sealed class SecureChannel : IDisposable
     public void TalkTo(NodeSet nodes)
     {
         Array.Clear(_peers);
-        foreach (var node in nodes - _self)
-            _peers[node.Index] = _made[node.Index] ??= new Peer(_key, _self, node);
+        foreach (var node in nodes - _self) _peers[node.Index] = GetOrCreatePeer(node);
     }
 
+    /// <summary>Sends a message to a peer. Without a session, it drops the message and greets the peer.</summary>
     /// <param name="network">The only network to use, or null for all networks.</param>
     public void Send(NodeId to, ReadOnlySpan<byte> message, int? network = null)
     {
@@ -160,6 +164,7 @@ internal sealed class SecureChannel : IDisposable
         return null;
     }
 
+    /// <summary>Counts and reports a dropped packet.</summary>
     /// <param name="claimed">The node that the packet names as its sender.</param>
     public void Refuse(FrameFault fault, NodeId? claimed)
     {
@@ -171,6 +176,8 @@ internal sealed class SecureChannel : IDisposable
     {
         foreach (var peer in _made) peer?.Dispose();
     }
+
+    private Peer GetOrCreatePeer(NodeId node) => _made[node.Index] ??= new Peer(_key, _self, node);
 
     private FrameFault Open(ReadOnlySpan<byte> frame, out NodeId? sender, out ReadOnlyMemory<byte>? message)
     {
@@ -204,16 +211,7 @@ internal sealed class SecureChannel : IDisposable
             session.SendWith(_key.Known[known]);
         }
 
-        if (header.Kind == FrameKind.Answer)
-        {
-            if (!peer.Handshake.Settles(frame)) return FrameFault.Replayed;
-            if (peer.Knows(FrameHeader.Session(frame))) return FrameFault.None;
-            Counters.Sessions++;
-            var kind = (header.Counter & Handshake.OpensDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
-            peer.OpensBundles = (header.Counter & Handshake.OpensBundles) != 0;
-            if (peer.Establish(FrameHeader.Session(frame), known, kind)) Greet(peer);
-            return FrameFault.None;
-        }
+        if (header.Kind == FrameKind.Answer) return HandleAnswer(peer, header, frame, known);
 
         if (peer.MayAnswer())
         {
@@ -223,6 +221,21 @@ internal sealed class SecureChannel : IDisposable
         }
 
         if (!peer.Knows(FrameHeader.Session(frame))) Greet(peer);
+        return FrameFault.None;
+    }
+
+    /// <summary>Establishes a session if the answer matches our challenge and is from a new incarnation.</summary>
+    private FrameFault HandleAnswer(Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame, int known)
+    {
+        if (!peer.Handshake.Settles(frame)) return FrameFault.Replayed;
+        if (peer.Knows(FrameHeader.Session(frame))) return FrameFault.None;
+        Counters.Sessions++;
+
+        // In a handshake packet, the counter holds the flags of the features that the peer supports.
+        var kind = (header.Counter & Handshake.OpensDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
+        peer.OpensBundles = (header.Counter & Handshake.OpensBundles) != 0;
+        var hasNewOwnId = peer.Establish(FrameHeader.Session(frame), known, kind);
+        if (hasNewOwnId) Greet(peer);
         return FrameFault.None;
     }
 
@@ -251,7 +264,7 @@ internal sealed class SecureChannel : IDisposable
         if (count is 0 or > Reassembly.MaxChunks || index >= count) return FrameFault.Undecodable;
         var chunk = plain[ChunkHeader..length];
         if (chunk.Length > MaxChunk || (index < count - 1 && chunk.Length != MaxChunk)) return FrameFault.Undecodable;
-        var number = BinaryPrimitives.ReadUInt32LittleEndian(plain[2..]);
+        var number = BinaryPrimitives.ReadUInt32LittleEndian(plain[MessageNumberAt..]);
         message = count == 1
             ? _opened.AsMemory(ChunkHeader, chunk.Length)
             : session.Reassembly.Add(number, index, count, chunk);
@@ -269,7 +282,7 @@ internal sealed class SecureChannel : IDisposable
             var part = message[(i * MaxChunk)..Math.Min(message.Length, (i + 1) * MaxChunk)];
             _chunk[0] = (byte)i;
             _chunk[1] = (byte)chunks;
-            BinaryPrimitives.WriteUInt32LittleEndian(_chunk.AsSpan(2), number);
+            BinaryPrimitives.WriteUInt32LittleEndian(_chunk.AsSpan(MessageNumberAt), number);
             part.CopyTo(_chunk.AsSpan(ChunkHeader));
             session.Seal(_frames.AsSpan(length), _chunk.AsSpan(0, ChunkHeader + part.Length));
             length += FrameHeader.Length + ChunkHeader + part.Length + PeerSession.TagLength;

@@ -24,6 +24,10 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// </summary>
     private const int MaxWithRefused = 4096;
 
+    // How often, and at what interval, the peers are asked again to prove that they hold a key.
+    private const int KeyProofRetries = 30;
+    private static readonly TimeSpan KeyProofInterval = TimeSpan.FromMilliseconds(100);
+
     private readonly object _gate = new();
     private readonly SecureChannel _channel;
     private readonly RetiredChannels _retired;
@@ -44,7 +48,8 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// <param name="deliver">Called on the thread of the poller.</param>
     public UdpNetwork(NodeId self, EndPoints endPoints, ClusterKey key, Codec codec, Action<NodeId, Message> deliver)
     {
-        (_codec, _deliver) = (codec, deliver);
+        _codec = codec;
+        _deliver = deliver;
         _paths = new NetworkPaths(self, endPoints, packets => Counters.CountAsUnsent(packets));
         _channel = new SecureChannel(self, endPoints.Nodes, key, Transmit);
         _retired = new RetiredChannels(self, _channel, Transmit);
@@ -105,8 +110,14 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             if (_closed) return;
             if (message is Acknowledge acknowledge)
+            {
                 foreach (var peer in to) _acknowledgements.Hold(peer, acknowledge, Now);
-            else Seal(to, message);
+            }
+            else
+            {
+                Seal(to, message);
+            }
+
             if (message is not (Data or Acknowledge)) _paths.Flush();
         }
     }
@@ -142,7 +153,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// </summary>
     internal async Task<NodeSet> FindWithoutKeyAsync(bool isPrevious)
     {
-        for (var tries = 30; ; tries--)
+        for (var tries = KeyProofRetries; ; tries--)
         {
             NodeSet lacking;
             lock (_gate)
@@ -152,7 +163,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             }
 
             if (lacking.IsEmpty || tries == 0) return lacking;
-            await Task.Delay(TimeSpan.FromMilliseconds(100)).ConfigureAwait(false);
+            await Task.Delay(KeyProofInterval).ConfigureAwait(false);
         }
     }
 
@@ -235,8 +246,11 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         _retired.Dispose();
     }
 
-    private void Transmit(NodeId to, int? network, ReadOnlySpan<byte> frames) =>
-        Counters.Sent += _paths.Add(to, network, frames) * ((frames.Length - 1) / FrameHeader.MaxFrame + 1);
+    private void Transmit(NodeId to, int? network, ReadOnlySpan<byte> frames)
+    {
+        var packetCount = (frames.Length - 1) / FrameHeader.MaxFrame + 1;
+        Counters.Sent += _paths.Add(to, network, frames) * packetCount;
+    }
 
     private void Seal(NodeSet to, Message message)
     {
@@ -271,29 +285,40 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     private void Receive(NodeSocket socket)
     {
-        const int full = NodeSocket.BatchSize;
         var received = socket.Received;
         var delivered = 0;
-        var count = full;
-        for (var taken = 0; count == full && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
+        var taken = 0;
+        while (delivered < MaxInTurn && taken < MaxWithRefused)
         {
-            count = received.Receive();
-            // The error was caused by a packet that we sent earlier. The socket remains usable.
+            var count = received.Receive();
+            // An error here was caused by a packet that we sent earlier. The socket remains usable.
             if (count < 0) ReportClosed(socket);
             for (var i = 0; i < count; i++)
-            {
-                var train = received.Received(i, out var control);
-                var length = PacketTrain.PacketLength(control) ?? train.Length;
-                if (_acceptsStrangers && _channel.FindStranger(train[..Math.Min(length, train.Length)]) is { } stranger)
-                    AddStranger(stranger, socket, received.SourceOf(i));
-                var hasMessage = false;
-                for (var at = 0; at < train.Length; at += length)
-                    hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
-                if (hasMessage) delivered++;
-            }
+                if (HandleDatagram(socket, i))
+                    delivered++;
+
+            // A batch that is not full has emptied the socket.
+            if (count != NodeSocket.BatchSize) return;
+            taken += count;
         }
     }
 
+    /// <summary>Handles one datagram of the socket's batch. It may hold several packets back to back.</summary>
+    /// <returns>True if any of its packets completes a message.</returns>
+    private bool HandleDatagram(NodeSocket socket, int index)
+    {
+        var received = socket.Received;
+        var train = received.Received(index, out var control);
+        var length = PacketTrain.PacketLength(control) ?? train.Length;
+        if (_acceptsStrangers && _channel.FindStranger(train[..Math.Min(length, train.Length)]) is { } stranger)
+            AddStranger(stranger, socket, received.SourceOf(index));
+        var hasMessage = false;
+        for (var at = 0; at < train.Length; at += length)
+            hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
+        return hasMessage;
+    }
+
+    /// <summary>Makes a peer of a node that holds the cluster key but is not in the configuration.</summary>
     private void AddStranger(NodeId stranger, NodeSocket socket, SocketAddress source)
     {
         _paths.AddOutsider(stranger, socket, source);
@@ -313,7 +338,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             return true;
         }
 
-        var rest = bytes.Span[1..];
+        var rest = bytes.Span[1..]; // Skips the zero byte that marks a bundle.
         while (MessageBundles.TryTake(ref rest, out var each)) Deliver(channel, sender, each);
         if (!rest.IsEmpty) channel.Refuse(FrameFault.Undecodable, sender);
         return true;

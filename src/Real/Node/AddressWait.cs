@@ -9,7 +9,7 @@ namespace Ocf.Real;
 /// duplicate address detection or a name service. If the daemon exited instead, it would stay down until an operator
 /// started it.
 /// </summary>
-/// <param name="stopped">Ends the wait.</param>
+/// <param name="stopped">Completes when the daemon is asked to stop, which ends the wait.</param>
 internal sealed class AddressWait(NodeLog log, Task stopped)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
@@ -31,10 +31,10 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
     public static async Task<string?> WhyAbsentAsync(HostNames hosts, ClusterConfiguration cluster, NodeId self)
     {
         await hosts.PrepareAsync(cluster, self).ConfigureAwait(false);
-        return HostNames.NamesOf(cluster, NodeSet.Of(self)).Intersect(hosts.UnknownOf(cluster)).FirstOrDefault()
-            is { } name
-            ? HostNames.NotResolved(name)
-            : WhyAbsent(hosts.EndPointsOf(cluster, self).Of(self));
+        var ownNames = HostNames.NamesOf(cluster, NodeSet.Of(self));
+        var unresolved = ownNames.Intersect(hosts.UnknownOf(cluster)).FirstOrDefault();
+        if (unresolved is not null) return HostNames.NotResolved(unresolved);
+        return WhyAbsent(hosts.EndPointsOf(cluster, self).Of(self));
     }
 
     /// <summary>
@@ -46,9 +46,8 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
         var resolved = new HostNames(dataDirectory: null);
         var found = NodeSet.Empty;
         if (!await UntilAsync(FindAsync).ConfigureAwait(false)) return null;
-        return found.Count == 1
-            ? found.Lowest
-            : throw new ConfigurationFault($"{options.ConfigPath}: {Identity.WhyUnknown(cluster, found)}");
+        if (found.Count == 1) return found.Lowest;
+        throw new ConfigurationFault($"{options.ConfigPath}: {Identity.WhyUnknown(cluster, found)}");
 
         async Task<string?> FindAsync()
         {
@@ -57,6 +56,7 @@ internal sealed class AddressWait(NodeLog log, Task stopped)
         }
     }
 
+    /// <summary>Repeats a check until it succeeds, and logs each new reason for the wait.</summary>
     /// <param name="check">Returns a description of what is missing, or null when the wait is over.</param>
     /// <returns>False if the daemon was asked to stop meanwhile.</returns>
     public async Task<bool> UntilAsync(Func<Task<string?>> check)

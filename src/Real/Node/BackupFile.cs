@@ -31,9 +31,14 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
     {
         ReadOnlySpan<byte> file = new FileInfo(path).Length is > 0 and <= MaxLength ? File.ReadAllBytes(path) : [];
         if (!HasFormat(file))
-            throw new InvalidDataException(file.StartsWith(Format[..^2])
+        {
+            // The first line without its version digit and line end is the same in all releases.
+            var isNewerFormat = file.StartsWith(Format[..^2]);
+            throw new InvalidDataException(isNewerFormat
                 ? $"{path}: a backup of a newer release; restore it with that release"
                 : $"{path}: this is no file of 'ocf cluster backup'");
+        }
+
         var damaged = new InvalidDataException($"{path}: damaged or cut short; use another copy");
         var end = file.Length - SHA256.HashSizeInBytes;
         if (end < Format.Length || !file[end..].SequenceEqual(SHA256.HashData(file[..end]))) throw damaged;
@@ -41,9 +46,12 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         const int header = ClientFrames.HeaderLength;
         var cluster = default(byte[]);
         var parts = new List<BackupPart>();
-        for (var rest = file[Format.Length..end]; rest.Length >= header;)
+        var rest = file[Format.Length..end];
+        while (rest.Length >= header)
         {
-            var frame = rest.Slice(header, ClientFrames.LengthOf(rest, rest.Length - header) ?? throw damaged);
+            var length = ClientFrames.LengthOf(rest, rest.Length - header) ?? throw damaged;
+            var frame = rest.Slice(header, length);
+            // The first frame is the cluster file, and all others are parts.
             if (cluster is null) cluster = frame.ToArray();
             else if (ClientFrames.TryDecode<BackupPart>(frame, Composition.Codec, out var part)) parts.Add(part);
             else throw damaged;
@@ -65,7 +73,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         using var file = new MemoryStream();
         var length = new byte[ClientFrames.HeaderLength];
         System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(length, ClusterFile.Length);
-        file.Write([.. Restoration.HasAuditRecords(Parts) ? AuditedFormat : Format, .. length, .. ClusterFile]);
+        var format = Restoration.HasAuditRecords(Parts) ? AuditedFormat : Format;
+        file.Write([.. format, .. length, .. ClusterFile]);
         foreach (var part in Parts) file.Write(ClientFrames.Encode(part));
         file.Write(SHA256.HashData(file.GetBuffer().AsSpan(0, (int)file.Length)));
         DurableFile.Replace(path, file.GetBuffer().AsSpan(0, (int)file.Length));
@@ -85,8 +94,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
 
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(configPath)) ?? "/");
         if (!File.Exists(configPath)) DurableFile.Create(configPath, ClusterFile);
-        if (File.ReadAllBytes(configPath) is var previous && !previous.SequenceEqual(ClusterFile))
-            DurableFile.Replace(configPath + ".before-restore", previous);
+        var previous = File.ReadAllBytes(configPath);
+        if (!previous.SequenceEqual(ClusterFile)) DurableFile.Replace(configPath + ".before-restore", previous);
         var text = new ConfigurationChange(Date, "restore", ClusterFile).ToString();
         var restored = new NextConfiguration(ClusterFile, new AgreedText(restoration.Revision, text));
         var files = new ConfigurationFiles(configPath, data.Location);

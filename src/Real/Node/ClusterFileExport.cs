@@ -17,8 +17,10 @@ internal sealed class ClusterFileExport(string path, ConfigurationFiles files, N
     public bool IsPending => !_last.IsCompletedSuccessfully || !_last.Result;
 
     /// <summary>Exports a revision. Returns when the file is written, or after the <see cref="Timeout"/>.</summary>
-    /// <param name="previous">The file that the node has run so far.</param>
-    /// <param name="keepsEdit">The revision is not new, so the file may have been edited since its export.</param>
+    /// <param name="previous">The content of the cluster file that the node has run so far.</param>
+    /// <param name="keepsEdit">
+    /// Set if the revision is not new. If it has been exported before, an edit that was made since then is kept.
+    /// </param>
     public void Run(NextConfiguration revision, byte[] previous, bool keepsEdit) =>
         Enqueue(() => TryExport(revision, previous, keepsEdit, isRetry: false));
 
@@ -36,6 +38,7 @@ internal sealed class ClusterFileExport(string path, ConfigurationFiles files, N
         _last.Wait(Timeout);
     }
 
+    /// <returns>False if the export must be retried. Only the first attempt logs its failure.</returns>
     private bool TryExport(NextConfiguration revision, byte[] previous, bool keepsEdit, bool isRetry)
     {
         var number = revision.Agreed.Number;

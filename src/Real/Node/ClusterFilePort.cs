@@ -11,6 +11,7 @@ namespace Ocf.Real;
 /// Performs the parts of a configuration change that need the real machine: parsing and writing cluster files, loading
 /// keys, resolving host names and binding sockets. The work runs off the node's thread.
 /// </summary>
+/// <param name="read">Parses a cluster file, given its bytes and the name to use for it in remarks.</param>
 /// <param name="start">The cluster file with which this incarnation started, and its parsed settings.</param>
 internal sealed class ClusterFilePort(
     NodeProcessOptions options,
@@ -26,6 +27,7 @@ internal sealed class ClusterFilePort(
     private static readonly TimeSpan LookupInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CompareInterval = TimeSpan.FromSeconds(2);
 
+    // The serial queue. It runs the work that changes files or the fields below, one task at a time.
     private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
     private readonly KeyFolder _keys = new(options.ConfigPath, node.Configuration.Name);
     private readonly ClusterFileExport _export = new(options.ConfigPath, files, log);
@@ -35,9 +37,14 @@ internal sealed class ClusterFilePort(
     private ClusterKey? _preparedKey;
     private ClusterConfiguration _installed = node.Configuration;
     private NodeSettings _settings = start.Settings;
+
+    // Revision numbers: the highest that was parsed, the last that could not be applied, and the last that was
+    // recorded in EarlierFiles from the replicated history.
     private ulong _lastRead;
     private ulong _failed;
     private ulong? _remembered;
+
+    // The state of the cluster file that was last reported to the node.
     private FileState? _state;
     private bool _isStopped;
 
@@ -72,33 +79,19 @@ internal sealed class ClusterFilePort(
     public NextConfiguration Shown =>
         _failed > Running.Agreed.Number ? Running with { Agreed = new AgreedText(_failed, Text: "") } : Running;
 
+    /// <summary>Handles a component's call in the background, and posts the reply to the node's thread.</summary>
     public void Ask(int component, ConfigurationCall call) => _ = Task.Run(async () =>
     {
         Reply? reply;
         try
         {
-            if (call is PrepareRevision { File.Cluster: var next })
-                await hosts.LookUpAsync(NewNamesOf(next)).ConfigureAwait(false);
-            reply = call switch
-            {
-                ReadStartFile => Pack(
-                    call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
-                ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
-                ParseRevision parse => Parse(parse),
-                EditFile edit => options.Edit?.Invoke(edit)
-                    ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
-                MakeKey make => _keys.Make(make),
-                ReadRetiredKey retired => ReadRetired(retired),
-                ReachOutsiders outsiders => await ReachAsync(outsiders).ConfigureAwait(false),
-                TryFile trial => await TryAsync(trial).ConfigureAwait(false),
-                InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
-                _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
-            };
+            reply = await DispatchAsync(call).ConfigureAwait(false);
             if (reply is FileParsed { File: { } file } parsed)
-                reply = parsed with
-                {
-                    File = file with { Cluster = await node.ScopeAsync(file.Cluster).ConfigureAwait(false) },
-                };
+            {
+                // A parsed configuration is completed with what its fence agents declare.
+                var scoped = await node.ScopeAsync(file.Cluster).ConfigureAwait(false);
+                reply = parsed with { File = file with { Cluster = scoped } };
+            }
         }
         catch (Exception fault)
         {
@@ -109,6 +102,28 @@ internal sealed class ClusterFilePort(
 
         if (reply is not null) node.Pump.PostReply(component, reply);
     });
+
+    /// <returns>Null if the call has no reply, or the incarnation is ending.</returns>
+    private async Task<Reply?> DispatchAsync(ConfigurationCall call)
+    {
+        if (call is PrepareRevision { File.Cluster: var next })
+            await hosts.LookUpAsync(NewNamesOf(next)).ConfigureAwait(false);
+        return call switch
+        {
+            ReadStartFile => Pack(
+                call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
+            ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
+            ParseRevision parse => Parse(parse),
+            EditFile edit => options.Edit?.Invoke(edit)
+                ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
+            MakeKey make => _keys.Make(make),
+            ReadRetiredKey retired => ReadRetired(retired),
+            ReachOutsiders outsiders => await ReachAsync(outsiders).ConfigureAwait(false),
+            TryFile trial => await TryAsync(trial).ConfigureAwait(false),
+            InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
+            _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
+        };
+    }
 
     /// <summary>Makes a revision durable. From then on the node never goes back to an earlier one.</summary>
     /// <param name="mayWait">If true, a failure only logs a warning, and the write is retried later.</param>
@@ -137,7 +152,8 @@ internal sealed class ClusterFilePort(
             if (files.SaveIfForked(number, next.File) is { } saved)
                 log.Warning(
                     "config", $"change {number} may lack changes that only this node had; its file is in {saved}");
-            files.Commit(next.Agreed, edited: Running.Agreed.VotesBeforeEdit != 0 ? Running.File : null);
+            var wasEditedByHand = Running.Agreed.VotesBeforeEdit != 0;
+            files.Commit(next.Agreed, edited: wasEditedByHand ? Running.File : null);
         }
 
         _export.Run(next, Running.File, keepsEdit: wasCommitted);
@@ -148,16 +164,20 @@ internal sealed class ClusterFilePort(
     /// </summary>
     public async Task FollowHostNamesAsync()
     {
-        for (var haveChanged = false; await _inTurn.StartNew(() => ApplyHostNames(haveChanged)).ConfigureAwait(false);)
+        var haveChanged = false;
+        while (await _inTurn.StartNew(() => ApplyHostNames(haveChanged)).ConfigureAwait(false))
         {
-            // A healthy peer may be silent for a token.
+            // Wait for an additional token timeout, because a healthy peer may be silent for that long.
             await Task.Delay(LookupInterval + _installed.Timing.Token).ConfigureAwait(false);
             var heard = node.Network.TakeHeard();
             haveChanged = await hosts.RefreshAsync(_installed, node.Self, heard).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Reports when something else changes the cluster file or a key, until <see cref="StopAsync"/>.</summary>
+    /// <summary>
+    /// Periodically reports changes that something else has made to the cluster file or a key, and retries failed
+    /// writes, until <see cref="StopAsync"/>.
+    /// </summary>
     public async Task WatchFileAsync()
     {
         while (!Volatile.Read(ref _isStopped))
@@ -167,8 +187,7 @@ internal sealed class ClusterFilePort(
             var running = Running;
             var state = files.Compare(running.File);
             var keyFault = FindKeyFault();
-            var history = await node.AskAsync(stack => stack.Components.OfType<ConfigurationChanges>()
-                .FirstOrDefault()?.HistoryAfter(_remembered) ?? []).ConfigureAwait(false);
+            var history = await node.AskAsync(ReadUnrecordedHistory).ConfigureAwait(false);
             await _inTurn.StartNew(() =>
             {
                 if (_isStopped || !ReferenceEquals(running, Running)) return;
@@ -188,16 +207,27 @@ internal sealed class ClusterFilePort(
     /// </summary>
     public Task StopAsync() => _inTurn.StartNew(() => _isStopped = true);
 
-    private static FileParsed ReplyOf(long id, ConfigurationChange change, string text, NodeSettings settings) =>
-        settings.Cluster is { } cluster
-            ? new(id, new Parsed(change.File, text, cluster, settings)
-            {
-                By = change.By,
-                HasCommandedModes = settings.HasCommandedModes,
-                KeyFiles = [.. new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""])],
-            }, Errors: [])
-            : new(id, File: null, [.. settings.Remarks.Where(remark => remark.IsError).Select(remark => remark.Text)]);
+    private static FileParsed ReplyOf(long id, ConfigurationChange change, string text, NodeSettings settings)
+    {
+        if (settings.Cluster is not { } cluster)
+        {
+            var errors = settings.Remarks.Where(remark => remark.IsError).Select(remark => remark.Text);
+            return new FileParsed(id, File: null, [.. errors]);
+        }
 
+        var parsed = new Parsed(change.File, text, cluster, settings)
+        {
+            By = change.By,
+            HasCommandedModes = settings.HasCommandedModes,
+            KeyFiles = [.. KeyFilesOf(settings)],
+        };
+        return new FileParsed(id, parsed, Errors: []);
+    }
+
+    private static IEnumerable<string> KeyFilesOf(NodeSettings settings) =>
+        new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""]);
+
+    /// <summary>Compresses a parsed file into the text that the replicated state stores.</summary>
     private static FileParsed Pack(long id, byte[] file, NodeSettings settings, string by)
     {
         // Use ASCII only, because the text is split into parts by characters while their size limit is in bytes.
@@ -205,6 +235,9 @@ internal sealed class ClusterFilePort(
         var change = new ConfigurationChange(DateTimeOffset.UtcNow, ascii == "" ? "unknown" : ascii, file);
         return ReplyOf(id, change, change.ToString(), settings);
     }
+
+    private AgreedText[] ReadUnrecordedHistory(Stack stack) =>
+        stack.Components.OfType<ConfigurationChanges>().FirstOrDefault()?.HistoryAfter(_remembered) ?? [];
 
     private async Task<FileParsed> ParseAsync(ParseFile call)
     {
@@ -225,6 +258,8 @@ internal sealed class ClusterFilePort(
         return Unpack(call.Id, text, $"change {number}");
     }
 
+    /// <summary>Decompresses and parses the text of a revision.</summary>
+    /// <param name="name">What error messages call the file.</param>
     private FileParsed Unpack(long id, string text, string name)
     {
         if (_lastParsed is { } known && known.Text == text) return new FileParsed(id, known, Errors: []);
@@ -233,6 +268,7 @@ internal sealed class ClusterFilePort(
         return ReplyOf(id, change, text, read(change.File, name));
     }
 
+    /// <summary>Tests whether this machine could run a proposed file. Null if the incarnation is ending.</summary>
     private async Task<FileTried?> TryAsync(TryFile call)
     {
         var parsed = Unpack(call.Id, call.Text, "the new configuration");
@@ -241,14 +277,15 @@ internal sealed class ClusterFilePort(
         var names = NewNamesOf(file.Cluster);
         var trial = new MachineTrial(node, hosts);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
-        var missing = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false)
-            ?? await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, RunsAsync)
-                .ConfigureAwait(false);
-        var tried = await _inTurn
-            .StartNew(() => _isStopped
-                ? null
-                : trial.Run(call.Id, LoadKey(file, isCommitted: false), _installed, file.Cluster, names))
+        var missing = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
+        missing ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, RunsAsync)
             .ConfigureAwait(false);
+        var tried = await _inTurn.StartNew(() =>
+        {
+            if (_isStopped) return null;
+            var key = LoadKey(file, isCommitted: false);
+            return trial.Run(call.Id, key, _installed, file.Cluster, names);
+        }).ConfigureAwait(false);
         if (tried is null || missing is null) return tried;
         return tried with { Doubt = tried.Doubt == "" ? missing : $"{missing}; {tried.Doubt}" };
     }
@@ -261,20 +298,15 @@ internal sealed class ClusterFilePort(
     private async Task<Reply?> ReachAsync(ReachOutsiders call)
     {
         var found = new HostNames(dataDirectory: null);
-        await found.LookUpAsync(
-                call.Nodes.SelectMany(each => each.Addresses).Distinct().Where(host => found.AddressesOf(host) is []))
-            .ConfigureAwait(false);
-        node.Network.Reach(
-            call.Id,
-            call.AcceptsStrangers,
-            RetiredKeysOf(call),
-            [
-                .. from outsider in call.Nodes
-                   from host in outsider.Addresses.Index()
-                   from address in found.AddressesOf(host.Item).Take(MaxOutsiderAddresses)
-                   let port = outsider.Port > 0 ? outsider.Port : NodeConfiguration.DefaultPort
-                   select new OutsiderAddress(outsider.Id, host.Index, new IPEndPoint(address, port).Serialize()),
-            ]);
+        var distinctHosts = call.Nodes.SelectMany(each => each.Addresses).Distinct();
+        await found.LookUpAsync(distinctHosts.Where(host => found.AddressesOf(host) is [])).ConfigureAwait(false);
+        var addresses =
+            from outsider in call.Nodes
+            from host in outsider.Addresses.Index()
+            from address in found.AddressesOf(host.Item).Take(MaxOutsiderAddresses)
+            let port = outsider.Port > 0 ? outsider.Port : NodeConfiguration.DefaultPort
+            select new OutsiderAddress(outsider.Id, host.Index, new IPEndPoint(address, port).Serialize());
+        node.Network.Reach(call.Id, call.AcceptsStrangers, RetiredKeysOf(call), [.. addresses]);
         return null;
     }
 
@@ -298,8 +330,11 @@ internal sealed class ClusterFilePort(
     }
 
     private Task<bool> RunsAsync(Resource resource) => node.AskAsync(stack =>
-        node.Configuration.FindResource(resource.Id) is >= 0 and var index
-        && stack.Of<IInstantiation>().StateOf(index) is var state && (state.IsRunning() || state.IsChanging()));
+    {
+        if (node.Configuration.FindResource(resource.Id) is not (>= 0 and var index)) return false;
+        var state = stack.Of<IInstantiation>().StateOf(index);
+        return state.IsRunning() || state.IsChanging();
+    });
 
     /// <summary>
     /// Loads the keys that a cluster file names. If the key file names are unchanged, their directory is not essential:
@@ -311,9 +346,9 @@ internal sealed class ClusterFilePort(
             return options.LoadSharedKey(file.Settings, file.Cluster);
         var loading = Task.Run(() => options.LoadSharedKey(file.Settings, file.Cluster));
         Task.WaitAny([loading], ClusterFileExport.Timeout);
-        return loading.IsCompletedSuccessfully || (loading.IsFaulted && !isCommitted)
-            ? loading.GetAwaiter().GetResult()
-            : node.Network.Key;
+        // For a failed load, GetResult throws its exception.
+        var usesResult = loading.IsCompletedSuccessfully || (loading.IsFaulted && !isCommitted);
+        return usesResult ? loading.GetAwaiter().GetResult() : node.Network.Key;
     }
 
     /// <summary>
@@ -369,11 +404,13 @@ internal sealed class ClusterFilePort(
     private async Task<ChangeInspected> InspectAsync(InspectChange call)
     {
         var inspected = await node.Parameters.InspectAsync(call).ConfigureAwait(false);
-        return call.Key is { } key
-            ? inspected with { WithoutKey = await node.Network.FindWithoutKeyAsync(key > 0).ConfigureAwait(false) }
-            : inspected;
+        if (call.Key is not { } key) return inspected;
+        var withoutKey = await node.Network.FindWithoutKeyAsync(isPrevious: key > 0).ConfigureAwait(false);
+        return inspected with { WithoutKey = withoutKey };
     }
 
+    /// <summary>Handles the calls that change files or keys. Runs on the serial queue.</summary>
+    /// <returns>Null if the call ends the incarnation.</returns>
     private Reply? Change(ConfigurationCall call)
     {
         switch (call)
@@ -396,7 +433,8 @@ internal sealed class ClusterFilePort(
                 // address.
                 if (prepare.IsLive) node.Network.PrepareFor(endPoints)?.Dispose();
                 _preparedKey = key;
-                return new RevisionPrepared(call.Id, KeepsKey: prepare.IsLive && node.Network.PrepareFor(key));
+                var keepsKey = prepare.IsLive && node.Network.PrepareFor(key);
+                return new RevisionPrepared(call.Id, KeepsKey: keepsKey);
             case InstallRevision { File: Parsed file, IsLive: true } install:
                 Install(file, install.Next, install.MayWriteLater);
                 return new RevisionInstalled(call.Id);
@@ -424,12 +462,12 @@ internal sealed class ClusterFilePort(
 
     private KeyResult Run(KeyStep step)
     {
-        string[] used = step.Action == KeyAction.Delete && read(Running.File, options.ConfigPath) is var settings
-            ? [.. new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""])]
-            : [];
-        return _keys.Run(step, used) with { Arbiters = [.. node.Witnesses.WithPresentKey.Take(KeyResult.MaxArbiters)] };
+        string[] used = step.Action == KeyAction.Delete ? [.. KeyFilesOf(read(Running.File, options.ConfigPath))] : [];
+        var result = _keys.Run(step, used);
+        return result with { Arbiters = [.. node.Witnesses.WithPresentKey.Take(KeyResult.MaxArbiters)] };
     }
 
+    /// <summary>Applies a prepared revision to the running node, without a restart.</summary>
     private void Install(Parsed file, ClusterConfiguration next, bool mayWriteLater)
     {
         Invariant.That(_preparedKey is not null);
@@ -481,6 +519,7 @@ internal sealed class ClusterFilePort(
         return [.. HostNames.NamesOf(next, next.AllNodes).Except(HostNames.NamesOf(now, now.AllNodes))];
     }
 
+    /// <summary>Switches to changed addresses, saves them, and logs each new problem with a host name.</summary>
     /// <returns>False once the incarnation has ended.</returns>
     private bool ApplyHostNames(bool haveChanged)
     {

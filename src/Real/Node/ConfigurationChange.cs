@@ -23,7 +23,8 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     /// </summary>
     public static ConfigurationChange? Parse(string text)
     {
-        if (text.Split(' ') is not [_, _, var packed] || HeaderOf(text) is not var (at, by)) return null;
+        if (text.Split(' ') is not [_, _, var packed]) return null;
+        if (HeaderOf(text) is not var (at, by)) return null;
         var bytes = new byte[packed.Length];
         if (!Convert.TryFromBase64String(packed, bytes, out var length)) return null;
         // Rent the buffer: allocating one this large per revision would cause full garbage collections, which pause the
@@ -34,12 +35,16 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
             : null;
     }
 
-    /// <summary>The time and the author, without unpacking the file.</summary>
-    internal static (DateTimeOffset At, string By)? HeaderOf(string text) =>
-        text[..(text.LastIndexOf(' ') + 1)].Split(' ') is [var time, var by, _] && DateTimeOffset.TryParseExact(
-            time, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
-            ? (at, by)
-            : null;
+    /// <summary>Parses the time and the author without unpacking the file. Null if the text is malformed.</summary>
+    internal static (DateTimeOffset At, string By)? HeaderOf(string text)
+    {
+        // Cut off the last field first, so that the large compressed file is not copied.
+        var header = text[..(text.LastIndexOf(' ') + 1)];
+        if (header.Split(' ') is not [var time, var by, _]) return null;
+        var isValid = DateTimeOffset.TryParseExact(
+            time, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at);
+        return isValid ? (at, by) : null;
+    }
 
     /// <summary>The text that <see cref="Parse"/> reads.</summary>
     public override string ToString()
@@ -49,7 +54,8 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
         // The best compression is fifty times slower. It matters only where the text must fit in one value (protocol
         // level 2).
         var text = Pack(quick);
-        return text.Length is > StateLimits.Value and < StateLimits.Value * 3 / 2 ? Pack(best) : text;
+        var isSlightlyTooLong = text.Length is > StateLimits.Value and < StateLimits.Value * 3 / 2;
+        return isSlightlyTooLong ? Pack(best) : text;
     }
 
     private string Pack(int quality)

@@ -16,16 +16,24 @@ namespace Ocf.Real;
 internal sealed class ConfigurationFiles(string clusterFile, string dataDirectory)
 {
     private readonly string _agreed = Path.Combine(dataDirectory, "agreed-configuration");
+
+    // Exists while the cluster file still has to be replaced, and holds that file's outdated content.
     private readonly string _outdated = Path.Combine(dataDirectory, "outdated-configuration");
     private readonly RevisionFile _copy = new(clusterFile);
 
     public EarlierFiles Earlier { get; } = new(dataDirectory);
 
     /// <summary>The revision that this node applied last; null before the first.</summary>
-    public NextConfiguration? Committed =>
-        File.Exists(_agreed) && ReadAgreed() is var agreed && ConfigurationChange.Parse(agreed.Text) is { } change
-            ? new NextConfiguration(change.File, agreed)
-            : null;
+    public NextConfiguration? Committed
+    {
+        get
+        {
+            if (!File.Exists(_agreed)) return null;
+            var agreed = ReadAgreed();
+            if (ConfigurationChange.Parse(agreed.Text) is not { } change) return null;
+            return new NextConfiguration(change.File, agreed);
+        }
+    }
 
     /// <summary>Returns the full path of the file, following symbolic links.</summary>
     public static string TargetOf(string path) => Path.GetFullPath(
@@ -39,12 +47,14 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         var kept = File.Exists(_agreed) ? ReadAgreed() : AgreedText.None;
         if (IsOf(kept, content)) return kept;
-        return TryParse(_copy.Revision) is { } copy && copy.Number >= kept.Number && IsOf(copy, content)
-            ? copy
-            : kept with { Text = "" };
+        if (TryParse(_copy.Revision) is { } copy && copy.Number >= kept.Number && IsOf(copy, content)) return copy;
+        return kept with { Text = "" };
     }
 
-    /// <summary>The revision that has replaced this content of the cluster file; null if there is none.</summary>
+    /// <summary>
+    /// Returns the committed revision if the node must run it instead of this outdated content of the cluster file.
+    /// Returns null if the node should run the content itself.
+    /// </summary>
     public NextConfiguration? ReadInsteadOf(ReadOnlySpan<byte> content)
     {
         if (Committed is not { } committed) return null;
@@ -61,9 +71,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         {
             if (new FileInfo(TargetOf(clusterFile)).Length > ConfigurationChange.MaxFile) return FileState.Unreadable;
             var content = File.ReadAllBytes(clusterFile);
-            return EarlierFiles.AreAlike(content, running) || IsUnwritable(content) ? FileState.Same
-                : Earlier.Contains(content) ? FileState.Outdated
-                : FileState.Edited;
+            if (EarlierFiles.AreAlike(content, running) || IsUnwritable(content)) return FileState.Same;
+            return Earlier.Contains(content) ? FileState.Outdated : FileState.Edited;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -77,7 +86,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 
     /// <summary>Whether something else has changed the cluster file since an export has failed.</summary>
     public bool IsRewritten(NextConfiguration revision) =>
-        File.Exists(_outdated) && Compare(revision.File) is FileState.Same or FileState.Edited
+        File.Exists(_outdated)
+        && Compare(revision.File) is (FileState.Same or FileState.Edited)
         && !IsUnwritable(File.ReadAllBytes(clusterFile));
 
     /// <summary>
@@ -97,7 +107,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         const ulong defaultLag = 20;
         if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last) return null;
-        if (last.Number < number && number - last.Number <= defaultLag) return null;
+        var isSuccessor = last.Number < number && number - last.Number <= defaultLag;
+        if (isSuccessor) return null;
         if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
         return SaveReplaced(lost.File);
     }
@@ -160,12 +171,14 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 
     private static AgreedText? TryRead(string path) => TryParse(File.ReadAllText(path));
 
-    private static AgreedText? TryParse(string revision) =>
-        revision.Split(' ', 2) is [var digits, var text]
-        && ulong.TryParse(digits, CultureInfo.InvariantCulture, out var number)
-        && ConfigurationChange.Parse(text) is not null
-            ? new AgreedText(number, text)
-            : null;
+    /// <summary>Parses a revision's number and text, separated by a space. Null if either is malformed.</summary>
+    private static AgreedText? TryParse(string revision)
+    {
+        if (revision.Split(' ', 2) is not [var digits, var text]) return null;
+        if (!ulong.TryParse(digits, CultureInfo.InvariantCulture, out var number)) return null;
+        if (ConfigurationChange.Parse(text) is null) return null;
+        return new AgreedText(number, text);
+    }
 
     private bool IsUnwritable(ReadOnlySpan<byte> content) =>
         File.Exists(_outdated) && content.SequenceEqual(File.ReadAllBytes(_outdated));

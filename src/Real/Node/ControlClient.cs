@@ -73,7 +73,9 @@ public sealed class ControlClient : IDisposable
     public static ControlAnswer? Ask(string path, ControlRequest question, TimeSpan patience)
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        socket.SendTimeout = socket.ReceiveTimeout = (int)patience.TotalMilliseconds;
+        var timeoutMs = (int)patience.TotalMilliseconds;
+        socket.ReceiveTimeout = timeoutMs;
+        socket.SendTimeout = timeoutMs;
         try
         {
             socket.Connect(new UnixDomainSocketEndPoint(path));

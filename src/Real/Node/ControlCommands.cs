@@ -10,8 +10,9 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>
-/// Translates the JSON-line requests of the released command line and of the lab into declared requests, and translates
-/// the answers back. This protocol exists for compatibility, so add nothing to it.
+/// Executes the JSON-line requests of the control socket, which the released command line and the lab send. Each is
+/// translated into a typed request of the binary client protocol, and its answer is translated back. The JSON protocol
+/// exists only for compatibility, so add nothing to it.
 /// </summary>
 internal sealed class ControlCommands
 {
@@ -48,6 +49,8 @@ internal sealed class ControlCommands
         Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
         _node.Clients.ServeAsync(client, access, onAsked, stopping);
 
+    /// <summary>Executes a request. A verb that begins with "foresee" only previews its effect.</summary>
+    /// <param name="caller">The description of the client's user.</param>
     public Task<ControlAnswer> DoAsync(ControlRequest request, string caller) => request.Do switch
     {
         "status" => ReportStatusAsync(request),
@@ -63,6 +66,7 @@ internal sealed class ControlCommands
         _ => OperateAsync(request, caller),
     };
 
+    /// <summary>Yields the node's status at once, and again after every change.</summary>
     public async IAsyncEnumerable<NodeStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         // One pending notification is enough, because the status is read afterwards.
@@ -94,9 +98,11 @@ internal sealed class ControlCommands
     public void Leave(TimeSpan timeout) => _node.Pump.PostAsked(
         new OperatorCommand(OperatorAction.Leave, _node.Self, Resource: 0) { IsForced = true, Patience = timeout });
 
+    /// <summary>Answers with the configuration that the node runs.</summary>
     private static ControlAnswer Send(NextConfiguration running) =>
         new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
 
+    /// <summary>Passes an encoded command to the component that accepts it.</summary>
     private ControlAnswer Send(byte[] bytes, string caller)
     {
         var command = _node.Codec.DecodeMessage(bytes);
@@ -114,9 +120,11 @@ internal sealed class ControlCommands
             : new ControlAnswer("this node is overloaded; try again");
     }
 
+    /// <summary>Runs or previews an operator's command, such as standby or move.</summary>
     private Task<ControlAnswer> OperateAsync(ControlRequest request, string caller)
     {
         var isForeseen = request.Do == "foresee";
+        // These two verbs wrap another one, which is in the field Command.
         var word = isForeseen || request.Do == "for-a-time" ? request.Command : request.Do;
         if (OperatorActionKind.All.FirstOrDefault(each => each.Word == word) is not { } kind)
         {
@@ -124,29 +132,34 @@ internal sealed class ControlCommands
             return Refuse($"no '{word}' here, but status, watch, configuration, tell, foresee, {words}");
         }
 
-        // In a declared request these values mean that the field is absent.
+        // In a typed request these values would mean that the field is absent.
         if (request.Node == "" || request.Lifetime == 0) return Refuse("a node has a name, and a lifetime is not zero");
         var node = request.Node ?? "";
         var id = request.Resource ?? "";
         if (isForeseen) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
-        return RunAsync(new OrderGiven(
-            kind.Action, node, id, TimeSpan.FromSeconds(request.Seconds ?? DefaultSeconds), !request.NoWait,
-            Lifetime: TimeSpan.FromSeconds(request.Lifetime ?? 0), IsForAnyLife: true,
-            // Clients of this protocol expect a move to be permanent.
-            IsForced: request.Force || kind.Action == OperatorAction.Move)
+        var timeout = TimeSpan.FromSeconds(request.Seconds ?? DefaultSeconds);
+        var lifetime = TimeSpan.FromSeconds(request.Lifetime ?? 0);
+        // Clients of this protocol expect a move to be permanent.
+        var isForced = request.Force || kind.Action == OperatorAction.Move;
+        var order = new OrderGiven(
+            kind.Action, node, id, timeout, !request.NoWait,
+            Lifetime: lifetime, IsForAnyLife: true, IsForced: isForced)
         {
             Caller = caller,
-        });
+        };
+        return RunAsync(order);
     }
 
     private async Task<ControlAnswer> RunAsync(OrderGiven order)
     {
-        var answer = (await _node.Clients.CallAsync<OrderAnswered>(order).ConfigureAwait(false))[0];
+        var answers = await _node.Clients.CallAsync<OrderAnswered>(order).ConfigureAwait(false);
+        var answer = answers[0];
         if (answer.Outcome != OperatorOutcome.Done)
             return new ControlAnswer(answer.Why, Outcome: answer.IsNotFound ? null : answer.Outcome);
         var done = new ControlAnswer(Outcome: answer.Outcome, WasSoAlready: answer.WasSoAlready);
         if (!order.IsToBeCarriedOut || order.Action == OperatorAction.Leave) return done;
-        return done with { Shortfall = (await GetStatusAsync().ConfigureAwait(false)).ShortfallOf(order) };
+        var status = await GetStatusAsync().ConfigureAwait(false);
+        return done with { Shortfall = status.ShortfallOf(order) };
     }
 
     private async Task<ControlAnswer> PreviewAsync(PreviewRequest request)
@@ -175,6 +188,7 @@ internal sealed class ControlCommands
         return xml.Length == 0 ? NotKnown : new ControlAnswer(Cib: Encoding.UTF8.GetString(xml));
     }
 
+    /// <summary>Previews a new cluster file: the resources that can reload, or the steps that it would cause.</summary>
     private async Task<ControlAnswer> JudgeChangeAsync(ControlRequest request)
     {
         if (ConfigurationChange.Parse(request.Change ?? "") is not { } parsed
@@ -182,7 +196,7 @@ internal sealed class ControlCommands
             return new ControlAnswer("that is no cluster file");
         if (request.Do == "reloadable")
             return new ControlAnswer(Steps: await _node.FindReloadableAsync(next).ConfigureAwait(false));
-        // The status makes the node gather the reports of all members.
+        // The answer is not needed. Asking for the status makes the node gather the reports of all members.
         await _node.Clients.CallAsync<StatusTold>(new GetStatus(IsDetailed: false, PreviewRequest.Timeout))
             .ConfigureAwait(false);
         var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
@@ -207,9 +221,13 @@ internal sealed class ControlCommands
         return new ControlAnswer(Status: LineStatus.Of(status, _node));
     }
 
-    private async Task<StatusTold> GetStatusAsync(string explained = "") => StatusTold.Join(await _node.Clients
-        .CallAsync<StatusTold>(new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, explained))
-        .ConfigureAwait(false));
+    /// <param name="explained">The resource whose placement the status explains; empty for none.</param>
+    private async Task<StatusTold> GetStatusAsync(string explained = "")
+    {
+        var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, explained);
+        var parts = await _node.Clients.CallAsync<StatusTold>(request).ConfigureAwait(false);
+        return StatusTold.Join(parts);
+    }
 
     private static Task<ControlAnswer> Refuse(string why) => Task.FromResult(new ControlAnswer(why));
 }

@@ -15,8 +15,8 @@ internal sealed class ControlServer : IDisposable
     private const int MaxPath = 107;
 
     /// <summary>
-    /// The limit on clients with the same rights that hold nothing. It exceeds the number of commands that can be
-    /// waiting for an answer.
+    /// The limit on clients with the same rights that hold no lock or similar state. It exceeds the number of commands
+    /// that can be waiting for an answer.
     /// </summary>
     public const int MaxClients = 2 * OperatorCommand.MaxWaiting;
 
@@ -38,6 +38,9 @@ internal sealed class ControlServer : IDisposable
     /// </summary>
     private const int MaxRefusals = 32;
 
+    /// <summary>How often a stopping node checks for unanswered requests before it gives up.</summary>
+    private const int MaxAnswerChecks = 20;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan GroupInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
@@ -58,7 +61,10 @@ internal sealed class ControlServer : IDisposable
         if (System.Text.Encoding.UTF8.GetByteCount(path) > MaxPath)
             throw new ConfigurationFault(
                 $"{path}: a socket's path has at most {MaxPath} bytes; name a shorter one with --socket");
-        (_path, _commands, _access, _warn) = (path, commands, access, warn);
+        _path = path;
+        _commands = commands;
+        _access = access;
+        _warn = warn;
         try
         {
             // The lock on the data directory guarantees that no other process of this node is running.
@@ -84,8 +90,12 @@ internal sealed class ControlServer : IDisposable
         {
             _access = access;
             foreach (var session in _sessions.Where(each => each.Access is not null).ToArray())
-                if (!(access.Of(session.User) >= session.Access))
-                    session.Disconnect();
+            {
+                // Null stands for no rights, and makes the comparison false.
+                var keepsRights = access.Of(session.User) >= session.Access;
+                if (!keepsRights) session.Disconnect();
+            }
+
             try
             {
                 _listener.SetMode(ModeFor(access));
@@ -101,7 +111,7 @@ internal sealed class ControlServer : IDisposable
     /// <summary>Waits until each client that has asked for something has its answer, for two seconds at most.</summary>
     public async Task UntilAnsweredAsync()
     {
-        for (var tries = 0; tries < 20; tries++)
+        for (var tries = 0; tries < MaxAnswerChecks; tries++)
         {
             lock (_sessions)
                 if (!_sessions.Exists(each => each.IsBusy))
@@ -116,6 +126,10 @@ internal sealed class ControlServer : IDisposable
         _listener.Dispose();
     }
 
+    /// <summary>
+    /// Whether an access level has no room for another client. Beyond the guaranteed number, only administrators are
+    /// admitted, and only while the node has room.
+    /// </summary>
     /// <param name="alike">How many clients have these rights.</param>
     /// <param name="spare">How many more clients the node has room for.</param>
     internal static bool IsFull(ClientAccess? access, int alike, long spare) =>

@@ -77,7 +77,8 @@ internal sealed class ControlSession(
     {
         using var watched = commands.Watch(client, _ending.Token);
         var readable = watched.WhenReadableAsync().WaitAsync(Timeout);
-        // Leave the node's thread, which must not be used to serve JSON lines.
+        // The wait completes on the node's thread, which must not be used to serve JSON lines. So first wait without
+        // throwing, and then await the completed task again to move to the thread pool and throw any exception.
         await readable.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await readable.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         // A byte that is sent out of band makes the socket readable, and a blocking read would wait for ever.
@@ -96,7 +97,8 @@ internal sealed class ControlSession(
     {
         OnAsked(calls: null);
         var needed = request?.Do is "status" or "watch" ? ClientAccess.Read : ClientAccess.Administer;
-        if (!(access >= needed))
+        var isAllowed = access >= needed; // False for a user without rights (null).
+        if (!isAllowed)
         {
             await AnswerAsync(stream, new ControlAnswer(ProgramCalls.NotAllowed)).ConfigureAwait(false);
             return;
@@ -118,6 +120,7 @@ internal sealed class ControlSession(
         IsBusy = false;
     }
 
+    /// <summary>Returns null if the line is not a JSON object with a verb.</summary>
     private static ControlRequest? Parse(byte[] line)
     {
         try

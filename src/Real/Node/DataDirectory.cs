@@ -12,6 +12,7 @@ internal sealed class DataDirectory : IDisposable
     private const int ReadOnlyFileSystem = 30;
     private const int QuotaExceeded = 122;
 
+    // The directories that stay locked until the process ends, by path.
     private static readonly Dictionary<string, DataDirectory> Kept = [];
 
     private readonly FileStream _lock;
@@ -31,7 +32,7 @@ internal sealed class DataDirectory : IDisposable
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            // A disk may recover, so this must not end with the exit code after which systemd gives up.
+            // A disk may recover, so report it as a StoreFault. After a ConfigurationFault, systemd does not restart.
             if (fault is IOException { HResult: InputOutputError or NoSpace or ReadOnlyFileSystem or QuotaExceeded })
                 throw new StoreFault($"{path}: cannot be written ({fault.Message}); fix its disk, or free some space");
             throw new ConfigurationFault($"{path}: {Holder(lockFile, owner, fault) ?? fault.Message}");
@@ -61,11 +62,18 @@ internal sealed class DataDirectory : IDisposable
     /// </summary>
     public static DataDirectory Keep(string path)
     {
-        lock (Kept) return Kept.TryGetValue(path, out var kept) ? kept : Kept[path] = new DataDirectory(path);
+        lock (Kept)
+        {
+            if (Kept.TryGetValue(path, out var kept)) return kept;
+            var directory = new DataDirectory(path);
+            Kept[path] = directory;
+            return directory;
+        }
     }
 
     public void Dispose() => _lock.Dispose();
 
+    /// <summary>Explains why the lock file could not be opened; null if the cause is not known.</summary>
     private static string? Holder(string lockFile, string owner, Exception fault)
     {
         if (Directory.Exists(lockFile)) return $"{lockFile} is a folder; move it away";

@@ -18,8 +18,11 @@ internal sealed class EarlierFiles(string dataDirectory)
 
     private const int KeptLast = 1000;
 
+    private const int DigestBytes = 16;
+
     private readonly string _path = Path.Combine(dataDirectory, "earlier-configurations");
 
+    /// <summary>Whether two files are equal, apart from comment lines, empty lines and trailing white space.</summary>
     public static bool AreAlike(ReadOnlySpan<byte> one, ReadOnlySpan<byte> other) =>
         one.SequenceEqual(other) || DigestOf(one) == DigestOf(other);
 
@@ -38,10 +41,14 @@ internal sealed class EarlierFiles(string dataDirectory)
 
     private static string DigestOf(ReadOnlySpan<byte> content)
     {
-        var lines = Encoding.UTF8.GetString(content).TrimStart('\uFEFF').Split('\n')
-            .Where(line => line.TrimStart() is [not '#', ..]).Select(line => line.TrimEnd());
-        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))), 0, 16);
+        var text = Encoding.UTF8.GetString(content).TrimStart('\uFEFF'); // Without the byte order mark.
+        var lines = text.Split('\n').Where(IsSignificant).Select(line => line.TrimEnd());
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        return Convert.ToHexString(hash, 0, DigestBytes);
     }
+
+    /// <summary>Whether a line is neither empty nor a comment.</summary>
+    private static bool IsSignificant(string line) => line.TrimStart() is [not '#', ..];
 
     private string[] Read() => File.Exists(_path) ? File.ReadAllLines(_path) : [];
 }

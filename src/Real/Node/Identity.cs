@@ -7,6 +7,8 @@ namespace Ocf.Real;
 /// <summary>Finds out which of the configured nodes this machine is.</summary>
 internal static class Identity
 {
+    /// <summary>Returns this machine's node, and throws if that is unknown or ambiguous.</summary>
+    /// <param name="asked">The node name that the operator gave; null to detect the node.</param>
     /// <param name="dataDirectory">Null for the default.</param>
     public static NodeId Of(
         ClusterConfiguration configuration, string? asked, string configPath, string? dataDirectory = null)
@@ -15,10 +17,10 @@ internal static class Identity
         if (asked is not null)
             return configuration.FindNode(asked)
                 ?? throw new ConfigurationFault($"{configPath}: there is no node '{asked}'; there are {names}");
-        var found = FindAsync(configuration, dataDirectory, new HostNames(dataDirectory: null)).GetAwaiter()
-            .GetResult();
-        return found.Count == 1 ? found.Lowest : throw new ConfigurationFault(
-            $"{configPath}: {WhyUnknown(configuration, found)}");
+        var search = FindAsync(configuration, dataDirectory, new HostNames(dataDirectory: null));
+        var found = search.GetAwaiter().GetResult();
+        if (found.Count == 1) return found.Lowest;
+        throw new ConfigurationFault($"{configPath}: {WhyUnknown(configuration, found)}");
     }
 
     /// <summary>
@@ -30,8 +32,10 @@ internal static class Identity
         ClusterConfiguration configuration, string? dataDirectory, HostNames resolved)
     {
         var host = Environment.MachineName;
-        if ((configuration.FindNode(host) ?? configuration.FindNode(host.Split('.')[0])) is { } named)
-            return NodeSet.Of(named);
+        var named = configuration.FindNode(host) ?? configuration.FindNode(host.Split('.')[0]);
+        if (named is { } match) return NodeSet.Of(match);
+
+        // Try the addresses that are saved in each node's data directory before asking the name service.
         var found = WithLocalAddress(
             configuration, node => new HostNames(dataDirectory ?? DataDirectory.DefaultOf(configuration.Name, node)));
         if (!found.IsEmpty) return found;

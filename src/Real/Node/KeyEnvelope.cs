@@ -42,6 +42,9 @@ internal static class KeyEnvelope
         }
     }
 
+    /// <summary>Derives the cipher that both sides share.</summary>
+    /// <param name="publicKey">Begins with the other side's public key.</param>
+    /// <param name="used">The length of that public key.</param>
     private static AesGcm CipherOf(ECDiffieHellman own, ReadOnlySpan<byte> publicKey, out int used)
     {
         using var peer = ECDiffieHellman.Create();

@@ -9,6 +9,8 @@ namespace Ocf.Real;
 internal sealed class KeyFolder(string clusterFile, string cluster)
 {
     private readonly string _folder = Path.GetDirectoryName(Path.GetFullPath(clusterFile)) ?? "/";
+
+    // The ephemeral key pair with which this node receives the new key; null outside a rotation.
     private ECDiffieHellman? _pair;
 
     /// <summary>
@@ -20,6 +22,7 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
         Path.GetDirectoryName(present) ?? "",
         $"{cluster}.{revision}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.key");
 
+    /// <summary>Generates a new secret, and encrypts it for each receiving node.</summary>
     public KeyMade Make(MakeKey call)
     {
         var secret = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
@@ -28,21 +31,27 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
             [.. call.Receivers.Select(each => new Payload(KeyEnvelope.Seal(secret, each.Bytes.Span)))]);
     }
 
-    /// <param name="used">The key files that the node runs with, the present one first.</param>
+    /// <summary>
+    /// Runs one step of a rotation: returns this node's public key, stores the new key, or deletes unused keys.
+    /// </summary>
+    /// <param name="used">The key files that the node runs with, the current one first.</param>
     public KeyResult Run(KeyStep step, string[] used)
     {
         if (step.Action == KeyAction.Inspect)
-            return new(
-                Error: "",
-                Arbiters: [],
-                new Payload((_pair ??= KeyEnvelope.CreatePair()).ExportSubjectPublicKeyInfo()));
-        return new(step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. used.Select(PathOf)]), Arbiters: []);
+        {
+            _pair ??= KeyEnvelope.CreatePair();
+            return new KeyResult(Error: "", Arbiters: [], new Payload(_pair.ExportSubjectPublicKeyInfo()));
+        }
+
+        var error = step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. used.Select(PathOf)]);
+        return new KeyResult(error, Arbiters: []);
     }
 
     public ClusterKey Load(string file) => ClusterKey.Load(PathOf(file), cluster);
 
     private string PathOf(string file) => Path.GetFullPath(file, _folder);
 
+    /// <returns>Why the key could not be stored; empty on success.</returns>
     private string Store(KeyStep step)
     {
         if (_pair is null || KeyEnvelope.TryOpen(step.Envelope.Bytes.Span, _pair) is not { } secret)
@@ -53,18 +62,30 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
         return "";
     }
 
+    /// <summary>Deletes the step's key file and the leftovers of earlier rotations, unless they are in use.</summary>
     private string Delete(KeyStep step, string[] used)
     {
         _pair?.Dispose();
         _pair = null;
         var kept = Array.ConvertAll(used, File.ReadAllBytes);
-        var leftOver = Directory.GetFiles(Path.GetDirectoryName(used[0]) ?? "/", $"{cluster}.*.key").Where(path =>
-            Path.GetFileName(path)[cluster.Length..].Split('.') is ["", var digits, { Length: 8 }, "key"]
-            && ulong.TryParse(digits, CultureInfo.InvariantCulture, out var revision) && revision < step.Revision);
+        var leftOver = Directory.GetFiles(Path.GetDirectoryName(used[0]) ?? "/", $"{cluster}.*.key")
+            .Where(path => IsFromEarlierRotation(path, step));
         // Compare by content, because links can give a key that is in use any number of names.
         foreach (var path in leftOver.Append(PathOf(step.File)).Where(File.Exists))
-            if (File.ReadAllBytes(path) is var content && !kept.Any(key => key.SequenceEqual(content)))
-                DurableFile.Delete(path);
+        {
+            var content = File.ReadAllBytes(path);
+            var isInUse = kept.Any(key => key.SequenceEqual(content));
+            if (!isInUse) DurableFile.Delete(path);
+        }
+
         return "";
+    }
+
+    /// <summary>Whether the file's name is CLUSTER.REVISION.RANDOM.key, with a revision before the step's.</summary>
+    private bool IsFromEarlierRotation(string path, KeyStep step)
+    {
+        var suffix = Path.GetFileName(path)[cluster.Length..];
+        if (suffix.Split('.') is not ["", var digits, { Length: 8 }, "key"]) return false;
+        return ulong.TryParse(digits, CultureInfo.InvariantCulture, out var revision) && revision < step.Revision;
     }
 }

@@ -5,6 +5,8 @@ internal sealed class LineReader(Stream stream, int maxLine)
 {
     private byte[] _buffer = new byte[Math.Min(maxLine, 4096)];
     private int _length;
+
+    // How many of the buffered bytes are known to contain no line end.
     private int _searched;
 
     /// <summary>The next line without its end, or null at the end of the stream.</summary>

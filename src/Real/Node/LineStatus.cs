@@ -10,19 +10,29 @@ internal static class LineStatus
     public static NodeStatus Of(StatusTold status, RealNode node)
     {
         var details = status.Details ?? StatusDetails.Empty;
+        // Other members' resources are listed only if exactly the members have reported theirs.
         var knowsAll = details.View is not null && status.Nodes.All(each => each.HasReported == each.IsMember);
-        string[] shown = [details.Node, .. Names(each => knowsAll && each.IsMember && each.Name != details.Node)];
+        var otherMembers = Names(each => knowsAll && each.IsMember && each.Name != details.Node);
+        string[] shown = [details.Node, .. otherMembers];
         var off = Names(each => details.View is not null && each.Condition == NodeCondition.Offline);
         return new NodeStatus(
-            NodeStatus.CurrentFormat, details.Cluster, details.Node,
-            [.. status.Nodes.Select(each => new ConfiguredNode(each.Name, each.Number, each.IsRemote))],
-            details.View?.WithRemotes().IncarnationOf(node.Self) ?? 0,
-            node.Clock.Now.Ticks / TimeSpan.TicksPerMillisecond,
-            details.View is { } view ? Of(view, id => Names(each => each.Number == id.Index).FirstOrDefault("")) : null,
-            details.IsQuorate, details.IsCoordinator, details.IsStable, knowsAll, Names(each => each.IsStandby),
-            FencingOf(details, off),
-            [.. from resource in status.Resources from name in shown select Of(resource, name)],
-            [.. status.Resources.DistinctBy(each => each.Group).Select(GroupOf)], details.Missing, CountersOf(node))
+            Format: NodeStatus.CurrentFormat,
+            Cluster: details.Cluster,
+            Node: details.Node,
+            Nodes: [.. status.Nodes.Select(each => new ConfiguredNode(each.Name, each.Number, each.IsRemote))],
+            Incarnation: details.View?.WithRemotes().IncarnationOf(node.Self) ?? 0,
+            UptimeMilliseconds: node.Clock.Now.Ticks / TimeSpan.TicksPerMillisecond,
+            View: details.View is { } view ? Of(view, NameOfNode) : null,
+            Quorate: details.IsQuorate,
+            Coordinator: details.IsCoordinator,
+            Stable: details.IsStable,
+            KnowsAll: knowsAll,
+            Standby: Names(each => each.IsStandby),
+            Fencing: FencingOf(details, off),
+            Resources: [.. from resource in status.Resources from name in shown select Of(resource, name)],
+            Groups: [.. status.Resources.DistinctBy(each => each.Group).Select(GroupOf)],
+            Missing: details.Missing,
+            Counters: CountersOf(node))
         {
             Strangers = details.Mismatches,
             Maintenance = Names(each => each.IsInMaintenance),
@@ -33,6 +43,8 @@ internal static class LineStatus
         };
 
         string[] Names(Func<NodeSummary, bool> isMeant) => [.. status.Nodes.Where(isMeant).Select(each => each.Name)];
+
+        string NameOfNode(NodeId id) => Names(each => each.Number == id.Index).FirstOrDefault("");
     }
 
     private static ViewStatus Of(View view, Func<NodeId, string> nameOf) => new(
@@ -45,6 +57,7 @@ internal static class LineStatus
 
     private static LocalResourceStatus Of(ResourceSummary resource, string node)
     {
+        // A resource without an instance on the node is reported as stopped there.
         var one = resource.Instances.FirstOrDefault(
             each => each.Node == node, new(node, ResourceState.Stopped, FailCount: 0, Reason: ""));
         return new LocalResourceStatus(
@@ -69,6 +82,7 @@ internal static class LineStatus
 
     private static FencingStatus FencingOf(StatusDetails details, string[] knownOff)
     {
+        // The details list the pending operations first. The legacy history has the others in reverse order.
         var pending = details.Fencing.TakeWhile(each => each.Outcome == FenceLine.Pending).ToList();
         var history = details.Fencing.Skip(pending.Count).Reverse().Select(each => new FencingEntryStatus(
             each.Target, each.Coordinator, each.Executor, each.Device, each.Attempt, each.Outcome, each.Text));

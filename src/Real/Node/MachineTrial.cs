@@ -15,13 +15,17 @@ internal sealed class MachineTrial(RealNode node, HostNames hosts)
         long id, ClusterKey key, ClusterConfiguration now, ClusterConfiguration next, string[] newNames)
     {
         var endPoints = hosts.EndPointsOf(next, node.Self);
+        // Bind the new addresses, which throws if that fails, and release them at once.
         node.Network.PrepareFor(endPoints)?.Dispose();
         // Check the addresses separately: a node with several networks binds even a missing one, as its interface may
         // be down.
-        var added = endPoints.Of(node.Self).ExceptBy(
-            now.Nodes[node.Self.Index].Addresses.SelectMany(hosts.AddressesOf), each => each.Address);
-        var doubts = added.Select(each => AddressWait.WhyAbsent(each)).OfType<string>()
-            .Concat(newNames.Intersect(hosts.UnknownOf(next)).Select(HostNames.NotResolved));
+        var currentAddresses = now.Nodes[node.Self.Index].Addresses.SelectMany(hosts.AddressesOf);
+        var added = endPoints.Of(node.Self).ExceptBy(currentAddresses, each => each.Address);
+        var absentAddresses = added.Select(each => AddressWait.WhyAbsent(each)).OfType<string>();
+        var unresolvedNames = newNames.Intersect(hosts.UnknownOf(next)).Select(HostNames.NotResolved);
+        var doubts = absentAddresses.Concat(unresolvedNames);
+
+        // The digest identifies the key without revealing it.
         var digest = BinaryPrimitives.ReadUInt64BigEndian(key.Derive("trial", context: [], sizeof(ulong)));
         return new FileTried(id, Error: "", string.Join("; ", doubts), digest);
     }

@@ -6,6 +6,7 @@ public static class NodeExitCode
     /// <summary>Left the cluster cleanly.</summary>
     public const int Left = 0;
 
+    /// <summary>An unexpected exception ended the node.</summary>
     public const int Bug = 70;
 
     /// <summary>The disk failed.</summary>
@@ -14,5 +15,6 @@ public static class NodeExitCode
     /// <summary>The node could not leave in time and stopped anyway, so the other nodes will fence it.</summary>
     public const int NotLeft = 75;
 
+    /// <summary>The cluster file, a key, an option or the machine does not let the node start.</summary>
     public const int BadConfiguration = 78;
 }

@@ -7,6 +7,7 @@ using Ocf.Resources;
 namespace Ocf.Real;
 
 /// <summary>How an incarnation of a node ended.</summary>
+/// <param name="Code">The exit code of the process, if it is to end.</param>
 /// <param name="Next">The configuration with which the next incarnation begins; null if the process is to end.</param>
 /// <param name="RefusedUpTo">See <see cref="NodeHost.RefusedUpTo"/>.</param>
 internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
@@ -20,6 +21,7 @@ internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next
     public bool IsUnwritten { get; init; }
 }
 
+/// <summary>A cluster file together with the revision that it belongs to.</summary>
 /// <param name="File">The content of the cluster file.</param>
 internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
 {
@@ -39,6 +41,9 @@ internal sealed class NodeIncarnation(
     /// </summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(10);
 
+    private static readonly TimeSpan SecretCheckInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LastMessagesDelay = TimeSpan.FromMilliseconds(50);
+
     // A null result means a restart with the configuration that this incarnation has when it ends.
     private readonly TaskCompletionSource<IncarnationEnd?> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -57,6 +62,8 @@ internal sealed class NodeIncarnation(
     /// </summary>
     public bool HasStarted => _ended.Task.IsCompleted;
 
+    /// <summary>Runs the incarnation to its end.</summary>
+    /// <returns>The default value, with exit code 0, if the process is stopped while it waits for an address.</returns>
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">The parsed content of the file.</param>
     /// <param name="agreed">
@@ -106,11 +113,7 @@ internal sealed class NodeIncarnation(
         node.Start();
         _ = port.FollowHostNamesAsync();
         _ = Task.Run(port.WatchFileAsync);
-        signals.Follow(count =>
-        {
-            if (count == 1) Stop(log, commands);
-            else GiveUp(log);
-        });
+        signals.Follow(count => OnStopSignal(count, log, commands));
         var own = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
         log.Notice("start", $"node {name} of cluster {configuration.Name} at {own}, data in {data.Location}");
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
@@ -133,16 +136,21 @@ internal sealed class NodeIncarnation(
         if (stopped.IsCompleted)
             return end ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
-        return end is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, Next: null);
+        if (end is { Next: null } last) return last;
+        return new IncarnationEnd(NodeExitCode.Store, Next: null);
     }
 
+    /// <summary>
+    /// Returns the revision that the file comes from. For a file that was edited by hand after a revision, the result
+    /// also records the votes of that revision.
+    /// </summary>
     private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)
     {
         var agreed = files.Read(file);
-        return agreed is { Number: > 0, Text: "" } && files.Committed is { } committed
-            && read(committed.File, options.ConfigPath).Cluster is { } cluster
-                ? agreed with { VotesBeforeEdit = VoteChange.HashOf(cluster) }
-                : agreed;
+        var wasEdited = agreed is { Number: > 0, Text: "" };
+        if (!wasEdited || files.Committed is not { } committed) return agreed;
+        if (read(committed.File, options.ConfigPath).Cluster is not { } cluster) return agreed;
+        return agreed with { VotesBeforeEdit = VoteChange.HashOf(cluster) };
     }
 
     private RealNodePlace PlaceOf(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
@@ -168,10 +176,12 @@ internal sealed class NodeIncarnation(
         if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
         if (node.EndedLeftovers > 0)
             log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
-        if (options.MaxProtocolLevel is < ProtocolLevel.Newest and var level)
+        var level = options.MaxProtocolLevel;
+        if (level < ProtocolLevel.Newest)
             log.Notice("start", $"--max-protocol-level limits this node to level {level}; omit it for a newer level");
     }
 
+    /// <summary>Subscribes to the events that end this incarnation, and starts the checks of its files.</summary>
     private void Listen(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
     {
         events.Left += departure =>
@@ -185,6 +195,7 @@ internal sealed class NodeIncarnation(
             if (over is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };
+        // A file that is no revision has no author, and its time is that of its last edit.
         var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
         node.LastChange = revision => ConfigurationChange.HeaderOf(revision.Text) is var (at, by)
             ? (at.ToUnixTimeSeconds(), by)
@@ -199,6 +210,10 @@ internal sealed class NodeIncarnation(
         };
     }
 
+    /// <summary>
+    /// Saves which fence agents need unfencing, now and after each revision. It also keeps asking the agents, and
+    /// restarts the node if one turns out to need unfencing after all.
+    /// </summary>
     private void FollowFenceAgents(RealNode node, ClusterFilePort port, UnfencingAgents unfencing, NodeLog log)
     {
         Remember(node.Configuration);
@@ -240,7 +255,7 @@ internal sealed class NodeIncarnation(
             foreach (var fault in found.Unusable.Except(node.Secrets.Unusable)) log.Error("agents", fault);
             foreach (var fault in found.Exposed.Except(node.Secrets.Exposed)) log.Warning("config", fault);
             node.Secrets = found;
-            await Task.Delay(TimeSpan.FromSeconds(5)).ConfigureAwait(false);
+            await Task.Delay(SecretCheckInterval).ConfigureAwait(false);
         }
     }
 
@@ -258,7 +273,7 @@ internal sealed class NodeIncarnation(
         if (departure.EndsBoot) node.ForgetBoot();
 
         // Give the node's last messages a moment to reach the network.
-        await Task.Delay(50).ConfigureAwait(false);
+        await Task.Delay(LastMessagesDelay).ConfigureAwait(false);
 
         // The leave command may have come from a client of this node. On a busy machine its answer takes longer to
         // send.
@@ -266,6 +281,13 @@ internal sealed class NodeIncarnation(
     }
 
     private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, Next: null));
+
+    /// <summary>The first signal starts a clean stop, and a further one ends the node at once.</summary>
+    private void OnStopSignal(int count, NodeLog log, ControlCommands commands)
+    {
+        if (count == 1) Stop(log, commands);
+        else GiveUp(log);
+    }
 
     private void Stop(NodeLog log, ControlCommands commands)
     {

@@ -48,11 +48,9 @@ public static class NodeProcess
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
                 var incarnation = new NodeIncarnation(options, read, log, signals) { Last = end, Guard = guard };
                 // A member whose new address is missing must not wait for it, because its resources are still running.
-                var wait = new AddressWait(early, signals.Asked)
-                {
-                    HasFallback = hasRun && last is not null
-                        && !AddressesOf(read(last, options.ConfigPath)).SequenceEqual(AddressesOf(settings)),
-                };
+                var hasFallback = hasRun && last is not null
+                    && !HaveSameAddresses(read(last, options.ConfigPath), settings);
+                var wait = new AddressWait(early, signals.Asked) { HasFallback = hasFallback };
                 try
                 {
                     end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
@@ -66,7 +64,8 @@ public static class NodeProcess
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)
                 {
-                    // The resources still run, so a node that exited here would be fenced, and perhaps all would.
+                    // Go back to the previous file. The resources still run, so a node that exited here would be
+                    // fenced, and the same could happen to every node.
                     early.Error("config", $"this node cannot run change {agreed.Number} of the configuration, and " +
                         $"goes on with the last one: {fault.Message}");
                     file = last;
@@ -115,9 +114,13 @@ public static class NodeProcess
             log.Warning("start", $"ocf-priority {what}, so until Ocf restarts an overload can get this node fenced");
     }
 
+    private static bool HaveSameAddresses(NodeSettings first, NodeSettings second) =>
+        AddressesOf(first).SequenceEqual(AddressesOf(second));
+
     private static IEnumerable<string> AddressesOf(NodeSettings settings) =>
         (settings.Cluster?.Nodes ?? []).SelectMany(node => node.Addresses);
 
+    /// <summary>Waits until the data directory has enough space for the node to join again.</summary>
     /// <returns>False if the process is asked to stop meanwhile.</returns>
     private static async Task<bool> AwaitSpaceAsync(StoreReserve reserve, Task stop, NodeLog log)
     {
@@ -132,9 +135,9 @@ public static class NodeProcess
         if (Directory.Exists(path)) throw new ConfigurationFault($"{path}: this is a directory, not a cluster file");
         try
         {
-            return new FileInfo(path) is { Exists: true, Length: > Changes.ChangeConfiguration.MaxFile }
-                ? throw new ConfigurationFault($"{path}: the file is larger than 4 MiB")
-                : File.ReadAllBytes(path);
+            if (new FileInfo(path) is { Exists: true, Length: > Changes.ChangeConfiguration.MaxFile })
+                throw new ConfigurationFault($"{path}: the file is larger than 4 MiB");
+            return File.ReadAllBytes(path);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -11,6 +11,8 @@ namespace Ocf.Real;
 /// The status in JSON lines, which the released command line and the lab read. This form is frozen: new facts belong in
 /// <see cref="StatusTold"/>.
 /// </summary>
+/// <param name="Node">The name of the reporting node.</param>
+/// <param name="Coordinator">Whether the reporting node is the coordinator.</param>
 /// <param name="Nodes">All configured nodes.</param>
 /// <param name="KnowsAll">Whether <paramref name="Resources"/> covers every member.</param>
 /// <param name="Missing">Messages about agents that the configuration names and this node cannot run.</param>
@@ -64,16 +66,24 @@ public sealed record NodeStatus(
         foreach (var one in Resources)
         {
             var group = one.Group == "" ? one.Id : one.Group;
-            var isMeant = order.Resource is { } subject
-                ? one.Id == subject || group == subject
-                : one.Node == (order.Node ?? Node) && one.State != "stopped" && Standby.Contains(one.Node);
-            if (isMeant && Groups.FirstOrDefault(each => each.Id == group)?.Obstacle is not (null or "") and var why)
-                return why;
+            if (!IsAffectedBy(order, one, group)) continue;
+            var why = Groups.FirstOrDefault(each => each.Id == group)?.Obstacle;
+            if (why is not (null or "")) return why;
         }
 
         return order.Do == "lock" && View?.Has(order.Node ?? Node) == true
             ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
             : null;
+    }
+
+    /// <summary>
+    /// Whether the command names this resource or its group. A command that names none affects the resources that are
+    /// not yet stopped on its node, if that is in standby.
+    /// </summary>
+    private bool IsAffectedBy(ControlRequest order, LocalResourceStatus one, string group)
+    {
+        if (order.Resource is { } subject) return one.Id == subject || group == subject;
+        return one.Node == (order.Node ?? Node) && one.State != "stopped" && Standby.Contains(one.Node);
     }
 }
 
@@ -107,8 +117,10 @@ public sealed record ViewStatus(
     }
 }
 
+/// <summary>A member of the view.</summary>
 public sealed record MemberStatus(string Node, ulong Incarnation, ulong Born);
 
+/// <summary>The state of fencing, as this node knows it.</summary>
 /// <param name="KnownOff">Nodes outside the view that are certainly off.</param>
 /// <param name="Pending">Nodes that this node, as coordinator, is having fenced.</param>
 public sealed record FencingStatus(
@@ -132,6 +144,7 @@ public sealed record FenceDeviceStatus(string Id, string Agent, long? AnsweredSe
     public IReadOnlyList<string> Targets { get => field ?? []; init; }
 }
 
+/// <summary>A past fencing attempt.</summary>
 /// <param name="Outcome"><c>confirmed</c>, <c>failed</c> or <c>unknown</c>.</param>
 public sealed record FencingEntryStatus(
     string Target, string Coordinator, string Executor, string Device, int Attempt, string Outcome, string Text);
@@ -173,6 +186,7 @@ public sealed record CloneStatus(string Id, bool Unique, bool Promotable);
 public sealed record PlaceStatus(string Node, string Text, int? Score);
 
 /// <summary>Numbers for monitoring the health of the node.</summary>
+/// <param name="Refused">The received messages that were dropped because the node could not keep up.</param>
 public sealed record NodeCounters(
     long Steps,
     long PacketsSent,

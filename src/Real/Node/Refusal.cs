@@ -6,11 +6,14 @@ using Ocf.Plugins;
 namespace Ocf.Real;
 
 /// <summary>
-/// Answers the first request of a client for which the node has no room with the reason. If the connection were just
-/// closed, the client would think that the node had died.
+/// Tells a client for which the node has no room why it is refused, in answer to its first request. If the connection
+/// were just closed, the client would think that the node had died.
 /// </summary>
 internal static class Refusal
 {
+    /// <summary>The number that clients normally give their first call.</summary>
+    private const ulong FirstCall = 1;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Sends the refusal and closes the connection.</summary>
@@ -22,12 +25,20 @@ internal static class Refusal
             await using var stream = new NetworkStream(client);
             var header = new byte[ClientFrames.HeaderLength];
             await stream.ReadExactlyAsync(header, limit.Token).ConfigureAwait(false);
-            // The length of a frame begins with a zero, and no line of text does.
-            byte[] answer = header[0] == 0
-                ? ClientFrames.Encode(new ClientTold(
-                    await ReadCallAsync(stream, header, limit.Token).ConfigureAwait(false), ClientStatus.TryAgain, why,
-                    Standing: default, IsLast: true))
-                : [.. JsonSerializer.SerializeToUtf8Bytes(new(why), ControlJson.Default.ControlAnswer), (byte)'\n'];
+            // A binary frame begins with a zero byte of its length, and a JSON line never does.
+            byte[] answer;
+            if (header[0] == 0)
+            {
+                var call = await ReadCallAsync(stream, header, limit.Token).ConfigureAwait(false);
+                answer = ClientFrames.Encode(
+                    new ClientTold(call, ClientStatus.TryAgain, why, Standing: default, IsLast: true));
+            }
+            else
+            {
+                var json = JsonSerializer.SerializeToUtf8Bytes(new(why), ControlJson.Default.ControlAnswer);
+                answer = [.. json, (byte)'\n'];
+            }
+
             await stream.WriteAsync(answer, limit.Token).ConfigureAwait(false);
         }
         catch (Exception end) when (end is IOException or SocketException or OperationCanceledException)
@@ -41,13 +52,13 @@ internal static class Refusal
     }
 
     /// <summary>
-    /// Returns the call number of the first request. If the request is too long or unreadable, assumes the usual 1.
+    /// Returns the call number of the first request, or <see cref="FirstCall"/> if it is too long or unreadable.
     /// </summary>
     private static async Task<ulong> ReadCallAsync(Stream stream, byte[] header, CancellationToken stop)
     {
-        if (ClientFrames.LengthOf(header, ClientFrames.MaxAsk) is not { } length) return 1;
+        if (ClientFrames.LengthOf(header, ClientFrames.MaxAsk) is not { } length) return FirstCall;
         var frame = new byte[length];
         await stream.ReadExactlyAsync(frame, stop).ConfigureAwait(false);
-        return ClientFrames.TryDecode<ClientAsk>(frame, Composition.Codec, out var ask) ? ask.Call : 1;
+        return ClientFrames.TryDecode<ClientAsk>(frame, Composition.Codec, out var ask) ? ask.Call : FirstCall;
     }
 }

@@ -39,13 +39,17 @@ internal sealed class RevisionFile(string clusterFile)
         if (Read().Revision != revision) Write(Evidence, revision);
     }
 
+    /// <summary>
+    /// Parses the file: an optional line "cluster ID GENERATION" with hexadecimal numbers, and then the revision.
+    /// </summary>
     private (Evidence Evidence, string Revision) Read()
     {
         var content = File.Exists(clusterFile) && File.Exists(Location) ? File.ReadAllText(Location) : "";
         if (!content.StartsWith(Prefix, StringComparison.Ordinal)) return (default, content);
         var lines = content[Prefix.Length..].Split('\n', 2);
         var numbers = Array.ConvertAll(lines[0].Split(' '), ParseId);
-        var evidence = new Evidence(numbers[0] == 0 ? Unknown : numbers[0], numbers.ElementAtOrDefault(1));
+        var clusterId = numbers[0] == 0 ? Unknown : numbers[0];
+        var evidence = new Evidence(clusterId, numbers.ElementAtOrDefault(1));
         return (evidence, lines.ElementAtOrDefault(1) ?? "");
     }
 

@@ -9,7 +9,7 @@ internal readonly partial record struct ClockReading(nint Seconds, nint Nanoseco
     /// <summary>CLOCK_MONOTONIC, which nobody can set.</summary>
     public const int Monotonic = 1;
 
-    private const int OfThread = 3;
+    private const int OfThread = 3; // CLOCK_THREAD_CPUTIME_ID
 
     /// <summary>The processor time that the calling thread has used.</summary>
     public static TimeSpan ThreadTime()

@@ -23,9 +23,9 @@ internal static partial class DescriptorLimit
     /// <summary>FD_SETSIZE: a program that calls <c>select</c> fails with a higher descriptor.</summary>
     private const ulong DefaultSoft = 1024;
 
-    private const int OpenFiles = 7;
+    private const int OpenFiles = 7; // RLIMIT_NOFILE
 
-    /// <summary>The soft limit with which this process began; null if it has not raised that.</summary>
+    /// <summary>The soft limit that child processes get: the one from before <see cref="Raise"/>, else null.</summary>
     public static ulong? ForChildren { get; private set; }
 
     public static long Current => Read() is { } own ? (long)Math.Min(own.Soft, int.MaxValue) : (long)DefaultSoft;
@@ -49,7 +49,8 @@ internal static partial class DescriptorLimit
     {
         var limit = Current;
         var reserve = Math.Min(Reserve, limit / 2);
-        return client.Handle < limit - reserve + (isAdministrator ? reserve / AdministratorsShare : 0);
+        var usableReserve = isAdministrator ? reserve / AdministratorsShare : 0;
+        return client.Handle < limit - reserve + usableReserve;
     }
 
     private static Limits? Read() => Get(process: 0, OpenFiles, next: 0, out var limits) == 0 ? limits : null;

@@ -31,9 +31,10 @@ internal sealed class DirectFile(string path) : ISharedDisk
     /// <summary>A multiple of the sector size of every disk.</summary>
     public const int BlockLength = 4096;
 
-    private const int Synchronous = 0x101000;
-    private const int InvalidArgument = 22;
+    private const int Synchronous = 0x101000; // O_SYNC
+    private const int InvalidArgument = 22; // EINVAL
 
+    // O_DIRECT, whose value depends on the processor.
     private static readonly int Direct = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 0x4000 : 0x10000;
 
     private SafeFileHandle? _file;
@@ -46,8 +47,9 @@ internal sealed class DirectFile(string path) : ISharedDisk
     public static T Use<T>(string path, ISharedDisk? kept, Func<ISharedDisk, T> exchange)
     {
         using var once = new DirectFile(path);
-        (kept ?? once).Open();
-        return exchange(kept ?? once);
+        var disk = kept ?? once;
+        disk.Open();
+        return exchange(disk);
     }
 
     public long Open()
@@ -98,11 +100,10 @@ internal sealed class DirectFile(string path) : ISharedDisk
     private SafeFileHandle OpenAnew()
     {
         var descriptor = Libc.Open(path, Libc.ReadAndWrite | Synchronous | Libc.CloseOnExec | Direct);
-        return descriptor >= 0
-            ? new SafeFileHandle(descriptor, ownsHandle: true)
-            : throw new IOException(Marshal.GetLastPInvokeError() == InvalidArgument
-                ? $"{path} has no direct I/O (O_DIRECT); use a block device"
-                : $"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
+        if (descriptor >= 0) return new SafeFileHandle(descriptor, ownsHandle: true);
+        if (Marshal.GetLastPInvokeError() == InvalidArgument)
+            throw new IOException($"{path} has no direct I/O (O_DIRECT); use a block device");
+        throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 }
 

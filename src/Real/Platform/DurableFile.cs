@@ -122,6 +122,8 @@ internal static class DurableFile
         });
     }
 
+    /// <summary>Writes, syncs and closes a new file, and deletes it on failure.</summary>
+    /// <param name="like">The file whose owner and mode are copied; null for none.</param>
     private static void Fill(FileStream file, ReadOnlySpan<byte> content, string? like, long ahead)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
@@ -185,6 +187,7 @@ internal static class DurableFile
         }
     }
 
+    /// <summary>Runs a cleanup after a failure, and ignores the cleanup's own I/O errors.</summary>
     public static void Undo(Action undo)
     {
         try

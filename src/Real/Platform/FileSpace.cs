@@ -12,22 +12,35 @@ namespace Ocf.Real;
 internal readonly partial record struct FileSpace(
     long Bytes, long FreeBytes, long UsableBytes, long Files, long FreeFiles)
 {
-    private const int KeepSize = 1;
-    private const int NotSupported = 95;
+    private const int KeepSize = 1; // FALLOC_FL_KEEP_SIZE
+    private const int NotSupported = 95; // EOPNOTSUPP
+
+    // Indexes of the 64-bit fields of struct statvfs on Linux.
+    private const int BlockSizeAt = 1; // f_frsize
+    private const int BlocksAt = 2; // f_blocks
+    private const int FreeBlocksAt = 3; // f_bfree, which includes the blocks reserved for root
+    private const int AvailableBlocksAt = 4; // f_bavail
+    private const int InodesAt = 5; // f_files
+    private const int AvailableInodesAt = 7; // f_favail
 
     /// <summary>
     /// Measures the file system that contains a path. All values are zero if it does not report them.
     /// </summary>
     public static FileSpace Of(string path)
     {
-        // struct statvfs of a 64-bit Linux. Some file systems have "no limit" as the largest number.
         Span<ulong> status = stackalloc ulong[16];
         if (Describe(path, status) != 0) return default;
-        var unit = Math.Max(1, status[1]);
+        var unit = Math.Max(1, status[BlockSizeAt]);
+        var usableBlocksAt = Libc.EffectiveUser() == 0 ? FreeBlocksAt : AvailableBlocksAt;
+
+        // The values are capped, because some file systems report "no limit" as the largest number.
         long BytesOf(ulong blocks) => (long)(Math.Min(blocks, long.MaxValue / unit) * unit);
         return new FileSpace(
-            BytesOf(status[2]), BytesOf(status[4]), BytesOf(status[Libc.EffectiveUser() == 0 ? 3 : 4]),
-            (long)Math.Min(status[5], long.MaxValue), (long)Math.Min(status[7], long.MaxValue));
+            Bytes: BytesOf(status[BlocksAt]),
+            FreeBytes: BytesOf(status[AvailableBlocksAt]),
+            UsableBytes: BytesOf(status[usableBlocksAt]),
+            Files: (long)Math.Min(status[InodesAt], long.MaxValue),
+            FreeFiles: (long)Math.Min(status[AvailableInodesAt], long.MaxValue));
     }
 
     /// <summary>
@@ -41,9 +54,12 @@ internal readonly partial record struct FileSpace(
         int error;
         do error = Allocate(file, KeepSize, from, upTo - from) == 0 ? 0 : Marshal.GetLastPInvokeError();
         while (error == Libc.Interrupted);
-        return error == NotSupported
-            ? Of(path) is var space && (space.Bytes == 0 || space.UsableBytes >= upTo - from)
-            : !Libc.IsNoSpace(error); // A write will report every other error.
+
+        // Errors other than a full disk are left for the write to report.
+        if (error != NotSupported) return !Libc.IsNoSpace(error);
+        var space = Of(path);
+        var isUnknown = space.Bytes == 0;
+        return isUnknown || space.UsableBytes >= upTo - from;
     }
 
     [LibraryImport("libc", EntryPoint = "statvfs", StringMarshalling = StringMarshalling.Utf8)]

@@ -5,10 +5,10 @@ namespace Ocf.Real;
 /// <summary>The connection between the kernel and a file system that this process serves; see fuse(4).</summary>
 public sealed class FuseDevice : IDisposable
 {
-    private const int ReadWrite = 2;
+    private const int ReadWrite = 2; // O_RDWR
     private const nuint NoPrograms = 2 | 4 | 8; // MS_NOSUID, MS_NODEV, MS_NOEXEC
-    private const int ForceAndDetach = 1 | 2;
-    private const int NoSuchRequest = 2;
+    private const int ForceAndDetach = 1 | 2; // MNT_FORCE, MNT_DETACH
+    private const int NoSuchRequest = 2; // ENOENT: the request was interrupted before it was read.
 
     private readonly byte[] _buffer = new byte[16 << 10];
     private readonly string _folder;

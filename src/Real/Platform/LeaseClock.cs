@@ -16,6 +16,7 @@ namespace Ocf.Real;
 /// <param name="read">Returns the time, in nanoseconds, of the kernel clock with the given id.</param>
 internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
 {
+    // The ids of CLOCK_MONOTONIC, CLOCK_MONOTONIC_RAW and CLOCK_BOOTTIME.
     public const int Monotonic = 1;
     public const int Raw = 4;
     public const int Boot = 7;
@@ -28,8 +29,8 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
 
     public override long GetTimestamp()
     {
-        // The difference is the suspended time, as both clocks are slewed alike. In this order a delay between the
-        // readings can only make it too small.
+        // CLOCK_BOOTTIME minus CLOCK_MONOTONIC is the suspended time, because both are slewed alike. In this order, a
+        // delay between the readings can only make the result too small, so the largest result so far is kept.
         var seen = read(Boot) - read(Monotonic);
         var known = Volatile.Read(ref _slept);
         while (seen > known && Interlocked.CompareExchange(ref _slept, seen, known) != known)
@@ -75,7 +76,8 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
 
         public Countdown(TimeProvider clock, TimerCallback callback, object? state)
         {
-            (_clock, _callback) = (clock, callback);
+            _clock = clock;
+            _callback = callback;
             _timer = System.CreateTimer(Check, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         }
 
@@ -105,9 +107,11 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
             lock (_lock)
             {
                 if (_wait is not var (since, length)) return;
-                if (length - _clock.GetElapsedTime(since) is { Ticks: > 0 } rest)
+                var rest = length - _clock.GetElapsedTime(since);
+                if (rest > TimeSpan.Zero)
                 {
-                    _timer.Change(rest < Step ? rest + TimeSpan.FromMilliseconds(1) : Step, Timeout.InfiniteTimeSpan);
+                    var delay = rest < Step ? rest + TimeSpan.FromMilliseconds(1) : Step;
+                    _timer.Change(delay, Timeout.InfiniteTimeSpan);
                     return;
                 }
 

@@ -5,25 +5,44 @@ namespace Ocf.Real;
 /// <summary>Bindings for the few system calls that .NET does not expose.</summary>
 internal static partial class Libc
 {
-    public const int Terminate = 15;
-    public const int Kill = 9;
-    public const int Stop = 19;
-    public const int Continue = 18;
-    public const int ReadOnly = 0;
-    public const int ReadAndWrite = 2;
-    public const int Exists = 17;
-    public const int CloseOnExec = 0x80000;
-    public const int NonBlocking = 0x800;
-    public const int TryAgain = 11;
+    // Signals.
+    public const int Terminate = 15; // SIGTERM
+    public const int Kill = 9; // SIGKILL
+    public const int Stop = 19; // SIGSTOP
+    public const int Continue = 18; // SIGCONT
 
-    /// <summary>ETXTBSY: a process still has the program open for writing.</summary>
-    public const int ProgramBusy = 26;
-    public const int Interrupted = 4;
-    public const short Readable = 1;
-    public const short Writable = 4;
-    public const int WaitNoHang = 1;
-    public const int SetStatusFlags = 4;
+    // Flags of open.
+    public const int ReadOnly = 0; // O_RDONLY
+    public const int ReadAndWrite = 2; // O_RDWR
+    public const int CloseOnExec = 0x80000; // O_CLOEXEC
+    public const int NonBlocking = 0x800; // O_NONBLOCK
 
+    // Error numbers.
+    public const int Interrupted = 4; // EINTR
+    public const int TryAgain = 11; // EAGAIN
+    public const int Exists = 17; // EEXIST
+    public const int ProgramBusy = 26; // ETXTBSY: a process still has the program open for writing.
+
+    public const short Readable = 1; // POLLIN
+    public const short Writable = 4; // POLLOUT
+    public const int WaitNoHang = 1; // WNOHANG
+    public const int SetStatusFlags = 4; // F_SETFL
+
+    // struct statx as an array of 32-bit words: its length, and the indexes of its fields.
+    private const int StatxWords = 64;
+    private const int MaskWord = 0;
+    private const int UserWord = 5;
+    private const int GroupWord = 6;
+    private const int ModeWord = 7;
+    private const int BirthSecondsWord = 20;
+    private const int BirthNanosecondsWord = 22;
+
+    // The indexes of its 64-bit fields, in an array of 64-bit words.
+    private const int InodeField = 4;
+    private const int BlocksField = 6;
+    private const int DeviceField = 17;
+
+    /// <summary>O_NOFOLLOW, whose value depends on the processor.</summary>
     public static int NoFollow => RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 0x20000 : 0x8000;
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
@@ -60,16 +79,16 @@ internal static partial class Libc
     /// <summary>Reads a file's status with statx, whose structure has the same layout on all processors.</summary>
     private static bool TryDescribe(string path, Span<uint> status)
     {
-        const int workingFolder = -100;
-        const uint basicsAndBirth = 0xfff;
+        const int workingFolder = -100; // AT_FDCWD
+        const uint basicsAndBirth = 0xfff; // STATX_BASIC_STATS and STATX_BTIME
         return Describe(workingFolder, path, flags: 0, basicsAndBirth, status) == 0;
     }
 
     /// <summary>Returns a file's owner and group, or null if they cannot be read.</summary>
     public static (uint User, uint Group)? OwnerOf(string path)
     {
-        Span<uint> status = stackalloc uint[64];
-        return TryDescribe(path, status) ? (status[5], status[6]) : null;
+        Span<uint> status = stackalloc uint[StatxWords];
+        return TryDescribe(path, status) ? (status[UserWord], status[GroupWord]) : null;
     }
 
     /// <summary>
@@ -78,9 +97,9 @@ internal static partial class Libc
     /// </summary>
     public static (ulong Device, ulong Inode)? IdentityOf(string path)
     {
-        Span<uint> status = stackalloc uint[64];
+        Span<uint> status = stackalloc uint[StatxWords];
         var wide = MemoryMarshal.Cast<uint, ulong>(status);
-        return TryDescribe(path, status) ? (wide[17], wide[4]) : null;
+        return TryDescribe(path, status) ? (wide[DeviceField], wide[InodeField]) : null;
     }
 
     /// <summary>
@@ -88,14 +107,18 @@ internal static partial class Libc
     /// </summary>
     public static ulong BirthOf(string path)
     {
-        Span<uint> status = stackalloc uint[64];
-        return TryDescribe(path, status) && (status[0] & 0x800) != 0 ? (ulong)status[20] << 32 | status[22] : 0;
+        const uint hasBirthTime = 0x800; // STATX_BTIME
+        Span<uint> status = stackalloc uint[StatxWords];
+        if (!TryDescribe(path, status) || (status[MaskWord] & hasBirthTime) == 0) return 0;
+        return ((ulong)status[BirthSecondsWord] << 32) | status[BirthNanosecondsWord];
     }
 
     public static bool IsBlockDevice(string path)
     {
-        Span<uint> status = stackalloc uint[64];
-        return TryDescribe(path, status) && (status[7] & 0xf000) == 0x6000;
+        const uint typeMask = 0xf000; // S_IFMT
+        const uint blockDevice = 0x6000; // S_IFBLK
+        Span<uint> status = stackalloc uint[StatxWords];
+        return TryDescribe(path, status) && (status[ModeWord] & typeMask) == blockDevice;
     }
 
     /// <summary>
@@ -103,8 +126,9 @@ internal static partial class Libc
     /// </summary>
     public static long AllocatedBytesOf(string path)
     {
-        Span<uint> status = stackalloc uint[64];
-        return TryDescribe(path, status) ? MemoryMarshal.Cast<uint, long>(status)[6] * 512 : 0;
+        const int blockBytes = 512;
+        Span<uint> status = stackalloc uint[StatxWords];
+        return TryDescribe(path, status) ? MemoryMarshal.Cast<uint, long>(status)[BlocksField] * blockBytes : 0;
     }
 
     /// <summary>ENOSPC or EDQUOT.</summary>
@@ -113,7 +137,13 @@ internal static partial class Libc
     /// <summary>
     /// Tries to lock one byte with F_OFD_SETLK. The lock lasts until the last descriptor of this open file is closed.
     /// </summary>
-    public static bool TryLockByte(int descriptor, long at) => LockRange(descriptor, command: 37, [1, at, 1, 0]) == 0;
+    public static bool TryLockByte(int descriptor, long at)
+    {
+        const int setLock = 37; // F_OFD_SETLK
+        const long writeLock = 1; // F_WRLCK, with SEEK_SET (0) in the same word.
+        // The words of struct flock: type, start, length and process id.
+        return LockRange(descriptor, setLock, [writeLock, at, 1, 0]) == 0;
+    }
 
     [LibraryImport("libc", EntryPoint = "fcntl")]
     private static partial int LockRange(int descriptor, int command, ReadOnlySpan<long> range);
@@ -185,15 +215,16 @@ internal static partial class Libc
     /// <summary>The id of a dead child that has not been collected yet, without collecting it; zero for none.</summary>
     public static int PeekDead()
     {
-        const int all = 0;
-        const int exited = 4;
-        const int keep = 0x1000000;
-        const int processAt = 16;
+        const int all = 0; // P_ALL
+        const int exited = 4; // WEXITED
+        const int keep = 0x1000000; // WNOWAIT
+        const int processAt = 16; // The offset of si_pid in siginfo_t.
         Span<byte> info = stackalloc byte[128];
         info.Clear();
         return WaitId(all, id: 0, info, exited | keep | WaitNoHang) == 0 ? BitConverter.ToInt32(info[processAt..]) : 0;
     }
 
+    /// <summary><c>struct pollfd</c>.</summary>
     [StructLayout(LayoutKind.Sequential)]
     public struct PollEntry
     {

@@ -14,10 +14,10 @@ internal static partial class MemoryLock
     /// <returns>Why the memory is not locked; null if it is.</returns>
     public static string? Lock()
     {
-        Span<nuint> limit = [0, 0];
+        Span<nuint> limit = [0, 0]; // The soft and the hard limit.
         Invariant.That(GetLimit(LockedMemory, limit) == 0);
-        if (limit[0] == nuint.MaxValue)
-            return LockAll(AllOnFault) == 0 ? null : $"mlockall: {Marshal.GetLastPInvokeErrorMessage()}";
+        var isUnlimited = limit[0] == nuint.MaxValue;
+        if (isUnlimited) return LockAll(AllOnFault) == 0 ? null : $"mlockall: {Marshal.GetLastPInvokeErrorMessage()}";
 
         // Under a finite limit a later allocation would fail, which is worse than swapping. So try with a limit of
         // zero: the call then succeeds only with CAP_IPC_LOCK, to which no limit applies.

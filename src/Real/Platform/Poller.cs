@@ -16,11 +16,13 @@ internal sealed partial class Poller : IDisposable
     /// </summary>
     public const int MaxReady = 64;
 
-    private const int Add = 1;
-    private const int Remove = 2;
-    private const int Change = 3;
-    private const int Once = 1 << 30;
-    private const int OnEdge = 1 << 31;
+    private const int Add = 1; // EPOLL_CTL_ADD
+    private const int Remove = 2; // EPOLL_CTL_DEL
+    private const int Change = 3; // EPOLL_CTL_MOD
+    private const int Once = 1 << 30; // EPOLLONESHOT
+    private const int OnEdge = 1 << 31; // EPOLLET
+
+    // The ids of the eventfd and of the priority sockets. Other sockets count from 1.
     private const long WakeId = -1;
     private const long FirstId = 0;
 
@@ -47,7 +49,8 @@ internal sealed partial class Poller : IDisposable
     /// </summary>
     public void WatchFirst(SafeHandle socket, Action read)
     {
-        Invariant.That(Interlocked.Exchange(ref _first, read) is null);
+        var previous = Interlocked.Exchange(ref _first, read);
+        Invariant.That(previous is null);
         Control(Add, socket, Libc.Readable, FirstId);
     }
 
@@ -91,7 +94,8 @@ internal sealed partial class Poller : IDisposable
     {
         try
         {
-            Invariant.That(Write(_wake, 1, sizeof(long)) == sizeof(long));
+            var written = Write(_wake, 1, sizeof(long));
+            Invariant.That(written == sizeof(long));
         }
         catch (ObjectDisposedException)
         {

@@ -6,7 +6,7 @@ namespace Ocf.Real;
 /// <summary>A mutex whose owner has the priority of the threads that wait for it (priority inheritance).</summary>
 internal sealed partial class PriorityMutex
 {
-    private const int InheritPriority = 1;
+    private const int InheritPriority = 1; // PTHREAD_PRIO_INHERIT
 
     // Pinned, because the kernel knows both by their address. Each needs at most 48 bytes.
     private readonly long[] _mutex = GC.AllocateArray<long>(8, pinned: true);
@@ -14,13 +14,14 @@ internal sealed partial class PriorityMutex
 
     public PriorityMutex()
     {
-        Invariant.That(InitAttributes(out var attributes) == 0 && SetProtocol(ref attributes, InheritPriority) == 0);
+        Invariant.That(InitAttributes(out var attributes) == 0);
+        Invariant.That(SetProtocol(ref attributes, InheritPriority) == 0);
         Inherits = InitMutex(_mutex, [attributes]) == 0;
         if (!Inherits) Invariant.That(InitMutex(_mutex, attributes: null) == 0);
         Invariant.That(InitCondition(_condition, attributes: 0) == 0);
     }
 
-    /// <summary>False in the kernels and sandboxes that know no priority inheritance.</summary>
+    /// <summary>False in kernels and sandboxes without priority inheritance, where this is an ordinary mutex.</summary>
     public bool Inherits { get; }
 
     public void Enter() => Invariant.That(Lock(_mutex) == 0);
