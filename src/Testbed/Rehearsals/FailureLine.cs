@@ -30,8 +30,13 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
         if (row.IsTooSlow) yield return new(service, fault, TooSlow);
     }
 
-    public bool Covers(FailureLine found) => Subject == found.Subject && (Fault == AnyFault || Fault == found.Fault)
-        && (Outcome == found.Outcome || (Outcome, found.Outcome) == (Down, SometimesDown));
+    /// <summary>Returns whether this accepted line also accepts a failure that the rehearsal has found.</summary>
+    public bool Covers(FailureLine found)
+    {
+        var coversFault = Fault == AnyFault || Fault == found.Fault;
+        var coversOutcome = Outcome == found.Outcome || (Outcome == Down && found.Outcome == SometimesDown);
+        return Subject == found.Subject && coversFault && coversOutcome;
+    }
 
     public override string ToString() => $"{Subject} {Fault} {Outcome}";
 }

@@ -128,13 +128,17 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         foreach (var node in cluster.AllNodes)
         {
             var target = origin.NameOf(node) + (origin.UsesCrm ? ":" : "");
-            if (cluster.Topology.Any(each => each.Target == node) || given.Exists(it => it.Target == target)) continue;
-            // Pacemaker still has the devices that the import has left out.
+            var hasLevels = cluster.Topology.Any(each => each.Target == node)
+                || given.Exists(level => level.Target == target);
+            if (hasLevels) continue;
+            // Skip only the devices that are known not to fence this node. Pacemaker still has the devices that the
+            // import has left out.
             var others = cluster.Fencing.Where(each => !each.Targets.Contains(node)).Select(each => each.Id);
-            added.AddRange(_files.FenceDevices.Select(IdOf).Where(each => !others.Contains(PlainName.Of(each)))
-                .Append(id).Select((device, i) => (target, i + 1, device)));
+            var devices = _files.FenceDevices.Select(IdOf).Where(each => !others.Contains(PlainName.Of(each)));
+            added.AddRange(devices.Append(id).Select((device, i) => (target, i + 1, device)));
         }
 
+        // crmsh takes the whole topology at once: each target, followed by the devices of its levels in order.
         var words = given.Concat(added).OrderBy(each => each.Index).GroupBy(each => each.Target, each => each.Devices)
             .SelectMany(same => same.Prepend(same.Key));
         if (!origin.UsesCrm)
@@ -143,10 +147,15 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         else _script.Add($"echo fencing_topology {words} | crm configure load update -");
     }
 
-    private string TargetOf(XElement level) =>
-        Text(level, "target") is [_, ..] node ? node + (origin.UsesCrm ? ":" : "")
-        : Text(level, "target-pattern") is [_, ..] pattern ? (origin.UsesCrm ? "pattern:" : "regexp%") + pattern
-        : $"{(origin.UsesCrm ? "attr:" : "attrib%")}{Text(level, "target-attribute")}={Text(level, "target-value")}";
+    /// <summary>Returns the target of a fencing level in the syntax of the administrator's tool.</summary>
+    private string TargetOf(XElement level)
+    {
+        if (Text(level, "target") is [_, ..] node) return node + (origin.UsesCrm ? ":" : "");
+        if (Text(level, "target-pattern") is [_, ..] pattern)
+            return (origin.UsesCrm ? "pattern:" : "regexp%") + pattern;
+        var prefix = origin.UsesCrm ? "attr:" : "attrib%";
+        return $"{prefix}{Text(level, "target-attribute")}={Text(level, "target-value")}";
+    }
 
     /// <summary>
     /// Writes the commands that enable SBD. Its timeout must exceed the 30 s for which a quorum device may hold up
@@ -217,13 +226,16 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     {
         var parts = origin.PartsOf(unban.Service).Select(IdOf).ToList();
         foreach (var (ban, _) in origin.BansOf(unban.Service).Where(each => each.Nodes.Overlaps(unban.Nodes)))
-            if (ban.Rules.Count > 1
-                || origin.Input.Locations.Any(each => each.Id == ban.Id && !each.Resources.All(parts.Contains)))
+        {
+            var hasOtherEffects = ban.Rules.Count > 1
+                || origin.Input.Locations.Any(each => each.Id == ban.Id && !each.Resources.All(parts.Contains));
+            if (hasOtherEffects)
                 _script.Add(
                     $"pcs cluster edit scope=constraints  # and take the ban of {parts[0]} out of {ban.Id}",
                     $"crm configure edit {ban.Id}  # and take the ban of {parts[0]} out");
             else if (PacemakerOrigin.IsLeftover(ban)) _script.Clear(ban.Resources[0]);
             else _script.Add($"pcs constraint remove {ban.Id}", $"crm configure delete {ban.Id}");
+        }
     }
 
     private void Admit(Fix.Admit admit)

@@ -22,13 +22,14 @@ internal static class Hazards
 
     public static bool IsUnsafe(Promise broken) => broken.Kind == FailureKind.Safety || Invariants.Contains(broken);
 
-    /// <summary>Names the setting that causes a violation, in sentences; null if none is known to.</summary>
-    /// <param name="service">Null for any.</param>
+    /// <summary>Explains in whole sentences which setting causes a violation; null if no cause is known.</summary>
+    /// <param name="service">If given, the settings of other services' resources are ignored.</param>
     public static string? FindCause(PromiseResult broken, ClusterConfiguration given, RehearsedService? service = null)
     {
         var exemption = broken.Violation?.RefusedExemption;
         var settings = UnsafeSetting.In(given).Where(each => each.Breaks.Contains(broken.Promise.Id))
             .Where(each => each.Resource is null || service?.Uses(each.Resource) != false).ToList();
+        // Prefer the settings that belong to the exemption which the rehearsal has refused.
         var excused = settings.FindAll(each => exemption is not null && each.Exemption == exemption);
         var problems = (excused.Count > 0 ? excused : settings).DistinctBy(each => each.Kind)
             .Select(each => each.Problem).ToList();

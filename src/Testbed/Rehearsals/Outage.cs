@@ -6,12 +6,24 @@ namespace Ocf.Cli;
 /// <summary>Why a service is still down when its run ends.</summary>
 internal enum OutageCause
 {
+    /// <summary>The service is up.</summary>
     None,
+
+    /// <summary>No node is left that has power and a network.</summary>
     NoNode,
+
     NoQuorum,
+
+    /// <summary>Only an unplugged node has quorum, so no reachable node can take over.</summary>
     LostRace,
+
+    /// <summary>No device confirms that the lost node is off.</summary>
     Unfenced,
+
+    /// <summary>The cluster does not start the service, and none of the other causes applies.</summary>
     NotStarted,
+
+    /// <summary>The service comes back, but goes down again and again.</summary>
     Recurs,
 
     /// <summary>The configuration allows the service on none of the remaining nodes.</summary>

@@ -23,6 +23,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     private readonly ClusterFiles _files = origin.Files;
     private readonly ClusterConfiguration _given = cluster.Given;
 
+    /// <summary>Attributes the worst outage of a row, by the rule that fits its cause.</summary>
     /// <param name="remedy">The remedy that helps; null if none does.</param>
     public Attribution Of(RehearsalRow row, Remedy? remedy) => row.WorstOutage switch
     {
@@ -31,7 +32,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         { Cause: OutageCause.None } when row.Fault.IsDeath => OfSlowMonitor(row),
         { Cause: OutageCause.Recurs or OutageCause.NeverRan } => Undecided(Timing),
         { Cause: OutageCause.NotStarted } when OfFailure(row, remedy) is { } own => own,
-        // The rest is about the nodes, the devices and the other constraints.
+        // The remaining rules need all nodes, devices and constraints, which a partial input may lack.
         _ when origin.IsPart => Undecided(PacemakerOrigin.WhyPart),
         null => OfIdle(row.Service),
         { Cause: OutageCause.None } => OfSlowFencing(remedy),
@@ -41,12 +42,15 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         var outage => OfPlacement(outage),
     };
 
-    public Attribution Of(SwarmFailure failure, Remedy? remedy) =>
-        failure.Broken is { } broken ? OfUnsafe(broken)
-        : failure.Service is { } service && remedy is not null
-            && remedy.Fixes.All(each => each is Fix.Monitor or Fix.Response or Fix.FailureTimeout)
-            ? Changed(origin.ChangeOf(service.Needs)) ?? Both(SameResponse)
-            : Undecided(Timing);
+    public Attribution Of(SwarmFailure failure, Remedy? remedy)
+    {
+        if (failure.Broken is { } broken) return OfUnsafe(broken);
+        if (failure.Service is not { } service || remedy is null) return Undecided(Timing);
+        var fixesOnlyFailureHandling =
+            remedy.Fixes.All(each => each is Fix.Monitor or Fix.Response or Fix.FailureTimeout);
+        if (!fixesOnlyFailureHandling) return Undecided(Timing);
+        return Changed(origin.ChangeOf(service.Needs)) ?? Both(SameResponse);
+    }
 
     private static Attribution Both(string reason) => new(FindingOwner.Both, reason);
 
@@ -54,20 +58,25 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
 
     private static Attribution Undecided(string reason) => new(FindingOwner.Undecided, reason);
 
-    private static Attribution? Changed(ImportRemark? remark) =>
-        remark is null ? null
-        : Undecided(
-            $"the import made {(remark.IsAssumption ? "an assumption" : "a change")} that may matter ({remark.What})");
+    private static Attribution? Changed(ImportRemark? remark)
+    {
+        if (remark is null) return null;
+        var kind = remark.IsAssumption ? "an assumption" : "a change";
+        return Undecided($"the import made {kind} that may matter ({remark.What})");
+    }
 
+    /// <summary>Attributes a violation. S1 and S2 are the invariants that forbid a second copy of a resource.</summary>
     private Attribution OfUnsafe(Promise broken) => broken.Id is "S1" or "S2" && !_given.Properties.FencingEnabled
         ? Both("without fencing Pacemaker takes a silent node for stopped")
         : Undecided(Timing);
 
-    private Attribution OfSlowFencing(Remedy? remedy) =>
-        remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait
-        ? OnlyOcf($"Pacemaker waits {Words.Exact(wait)}, and Ocf needs "
-            + $"{Words.Exact(_given.Fencing[0].Timeout)} with Corosync's token")
-        : ChangedFencing() ?? ChangedOrder() ?? Both("Pacemaker tries one device after another");
+    private Attribution OfSlowFencing(Remedy? remedy)
+    {
+        if (remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait)
+            return OnlyOcf($"Pacemaker waits {Words.Exact(wait)}, and Ocf needs "
+                + $"{Words.Exact(_given.Fencing[0].Timeout)} with Corosync's token");
+        return ChangedFencing() ?? ChangedOrder() ?? Both("Pacemaker tries one device after another");
+    }
 
     private Attribution OfSlowMonitor(RehearsalRow row) => origin.PrimitiveOf(row.Service.Victims.First().Id) switch
     {
@@ -79,12 +88,14 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         _ => Both("the interval is the same"),
     };
 
-    private Attribution OfUnfenced(RehearsalRow row) =>
-        Requires(row.Service, "quorum", "nothing")
-            ? OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing")
-        : origin.WatchdogWait is not null && _given.Quorum.TwoNode && !_given.Fencing.Any(each => each.IsWatchdog)
-            ? Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum")
-        : ChangedFencing() ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
+    private Attribution OfUnfenced(RehearsalRow row)
+    {
+        if (Requires(row.Service, "quorum", "nothing"))
+            return OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing");
+        if (origin.WatchdogWait is not null && _given.Quorum.TwoNode && !_given.Fencing.Any(each => each.IsWatchdog))
+            return Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum");
+        return ChangedFencing() ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
+    }
 
     /// <summary>
     /// Attributes an outage that is caused by lost quorum. A cluster that needs no quorum may still lack a device that
@@ -96,10 +107,9 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         if (Requires(row.Service, "nothing")) return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
         if (origin.Option("no-quorum-policy") != "ignore")
             return ChangedQuorum() ?? Both("Corosync counts the same votes");
-        return row.Fault.Name is "network" or "split"
-            || remedy?.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs) == false
-            ? OnlyOcf(Ignores)
-            : Undecided($"{Ignores}, but only if a device confirms the fencing");
+        var canFence = row.Fault.Name is "network" or "split"
+            || remedy?.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs) == false;
+        return canFence ? OnlyOcf(Ignores) : Undecided($"{Ignores}, but only if a device confirms the fencing");
     }
 
     private Attribution OfRace(RehearsalRow row)
@@ -111,11 +121,11 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
             return Both("with two_node the unplugged node keeps quorum, and can win the fence race through the disk");
         var hasDelay = _given.Properties.PriorityFencingDelay > TimeSpan.Zero
             || _given.Fencing.Any(each => each.LongestDelay + each.AgentDelay > TimeSpan.Zero);
-        return hasDelay || row.Fault.Name is not ("split" or "network") ? Undecided(Timing)
-            : ChangedFencing() ?? Both("both nodes keep quorum, and no delay decides the fence race");
+        if (hasDelay || row.Fault.Name is not ("split" or "network")) return Undecided(Timing);
+        return ChangedFencing() ?? Both("both nodes keep quorum, and no delay decides the fence race");
     }
 
-    /// <summary>Null unless the response to a failed resource keeps the service down.</summary>
+    /// <summary>Attributes an outage that the response to a failed resource causes; null for any other.</summary>
     private Attribution? OfFailure(RehearsalRow row, Remedy? remedy)
     {
         var member = row.Fault.TargetsIn(row.Service).First();
@@ -150,10 +160,10 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         if (new Bans(cluster.Cluster).Allowed(service).IsEmpty)
             return Changed(origin.ChangeOf(service.Needs)) ?? Both("Pacemaker obeys the same constraints");
         if (_placement.MayStart(service, _given.AllNodes)) return Undecided(PromotionOrder);
-        return _given.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
-                && each.Resources.Any(id => service.Needs.Any(need => need.Has(id))))
-            ? Undecided("its rules read values that may be different on your nodes")
-            : Changed(origin.ChangeOf(service.Needs)) ?? Both("by Pacemaker's rules it does not start either");
+        var hasDynamicRules = _given.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
+            && each.Resources.Any(id => service.Needs.Any(need => need.Has(id))));
+        if (hasDynamicRules) return Undecided("its rules read values that may be different on your nodes");
+        return Changed(origin.ChangeOf(service.Needs)) ?? Both("by Pacemaker's rules it does not start either");
     }
 
     /// <summary>
@@ -171,6 +181,10 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         return Changed(change) ?? Undecided("no setting that both have explains it");
     }
 
+    /// <summary>
+    /// Returns whether the meta attribute <c>requires</c> has one of the given values, for every resource of the
+    /// service and of its dependencies.
+    /// </summary>
     private bool Requires(RehearsedService service, params string[] values) =>
         service.Needs.SelectMany(each => each.Members).All(member =>
             origin.PrimitiveOf(member.Id) is { } primitive && values.Contains(_files.Meta(primitive, "requires")));
@@ -183,10 +197,11 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     {
         var devices = _files.FenceDevices
             .Where(each => _files.Meta(each, "target-role") is not ("Stopped" or "stopped")).ToList();
-        return devices.Find(each => Imported(each) is null) is { } missing
-            ? Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out")
-            : Changed(origin.Change(ImportImpact.Fencing, each =>
-                each.Name == "fencing-level" || (devices.Contains(each) && Imported(each) is { IsWatchdog: false })));
+        if (devices.Find(each => Imported(each) is null) is { } missing)
+            return Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out");
+        var remark = origin.Change(ImportImpact.Fencing, each =>
+            each.Name == "fencing-level" || (devices.Contains(each) && Imported(each) is { IsWatchdog: false }));
+        return Changed(remark);
 
         FencingDevice? Imported(XElement device) =>
             _given.Fencing.FirstOrDefault(each => each.Id == PlainName.Of(IdOf(device)));
@@ -196,16 +211,21 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     /// Returns "undecided" if Pacemaker may try the devices in another order, else null. Pacemaker 2.1.5 may time out
     /// even on a watchdog that is a level of its own.
     /// </summary>
-    private Attribution? ChangedOrder() =>
-        _given.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent)
-            ? Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so")
-        : _given.AllNodes.Select(_given.LevelsOf).Any(levels => levels.Except(_given.Topology).Count() > 1)
-            ? Undecided("without fencing levels Pacemaker may try the devices in another order")
-        : null;
+    private Attribution? ChangedOrder()
+    {
+        if (_given.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent))
+            return Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so");
+        if (_given.AllNodes.Select(_given.LevelsOf).Any(levels => levels.Except(_given.Topology).Count() > 1))
+            return Undecided("without fencing levels Pacemaker may try the devices in another order");
+        return null;
+    }
 
-    private Attribution? ChangedQuorum() =>
-        _files.Corosync is null ? Undecided("the votes are assumed, so name corosync.conf too")
-        : _given.Quorum.Device is not null ? Undecided("an arbiter of Ocf stands in for corosync-qnetd here")
-        : _given.Quorum.LastManStanding is not null ? Undecided("Ocf's last-man-standing differs from Corosync's")
-        : Changed(origin.Imported.Remarks.FirstOrDefault(each => each.Impact == ImportImpact.Quorum));
+    private Attribution? ChangedQuorum()
+    {
+        if (_files.Corosync is null) return Undecided("the votes are assumed, so name corosync.conf too");
+        if (_given.Quorum.Device is not null) return Undecided("an arbiter of Ocf stands in for corosync-qnetd here");
+        if (_given.Quorum.LastManStanding is not null)
+            return Undecided("Ocf's last-man-standing differs from Corosync's");
+        return Changed(origin.Imported.Remarks.FirstOrDefault(each => each.Impact == ImportImpact.Quorum));
+    }
 }

@@ -26,13 +26,21 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scored)
     {
         if (!_plans.TryGetValue((nodes, scored), out var plan))
-            _plans[(nodes, scored)] = plan = Scheduler.Plan(InputFor(nodes, scored));
+        {
+            plan = Scheduler.Plan(InputFor(nodes, scored));
+            _plans[(nodes, scored)] = plan;
+        }
+
         var last = origin.PrimitiveOf(service.LastMembers.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
         var id = last is null ? service.Id : ClusterFiles.IdOf(last);
         return plan.Resources.Any(each => (each.Definition == id || each.CloneId == id) && each.Nodes.Count > 0
             && (!service.NeedsPrimary || each.Role == Role.Promoted));
     }
 
+    /// <summary>
+    /// Builds the scheduler's input for an idle, quorate cluster that holds all tickets. Every node is online, and all
+    /// but <paramref name="nodes"/> are in standby.
+    /// </summary>
     private SchedulerInput InputFor(NodeSet nodes, NodeSet scored)
     {
         var input = origin.Input;

@@ -6,8 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The results of a rehearsal, from which all its reports are made. <c>Of</c> performs the rehearsal: single faults,
-/// then random faults, then the search for remedies.
+/// The results of a rehearsal, from which all its reports are made. <see cref="Of"/> performs the rehearsal: single
+/// faults, then random faults, then the search for remedies.
 /// </summary>
 internal sealed record Rehearsal(
     ImportedCluster Source, RehearsedCluster Cluster, IReadOnlyList<RehearsalRow> Rows, RehearsalSwarm Swarm,
@@ -27,6 +27,7 @@ internal sealed record Rehearsal(
 
     public IReadOnlyList<string> Assumed => new Assumptions(Source.Cluster, Cluster).All();
 
+    /// <summary>The durations that the simulation uses, and where each comes from.</summary>
     public IEnumerable<TimeSource> Times => Cluster.Models.SourcesOf(
         [
             .. Cluster.Services.SelectMany(service => service.Members).Select(member => member.Agent),
@@ -41,6 +42,7 @@ internal sealed record Rehearsal(
         var measured = faults.SelectMany((fault, i) =>
                 runner.Run(cluster, fault, runner.Seeds, $"fault {i + 1} of {faults.Count}: {fault.Title}"))
             .ToLookup(row => row.Service);
+        // A service that never ran has no measurements, and gets an empty row for each fault.
         var rows = cluster.Services.SelectMany(service => measured.Contains(service)
             ? measured[service]
             : faults.Select(fault => new RehearsalRow(cluster, service, fault, outages: []))).ToList();
@@ -71,8 +73,11 @@ internal sealed record Rehearsal(
 
     public static string Word(ImportImpact impact) => impact.ToString().ToLowerInvariant();
 
-    public static string List(IEnumerable<string> names) =>
-        names.Distinct().ToList() is var all && all.Count > MostListed
-            ? $"{string.Join(", ", all.Take(MostListed - 1))} and {all.Count - MostListed + 1} more"
-            : string.Join(", ", all);
+    /// <summary>Joins names with commas. A long list is cut off, and ends with "and N more".</summary>
+    public static string List(IEnumerable<string> names)
+    {
+        var all = names.Distinct().ToList();
+        if (all.Count <= MostListed) return string.Join(", ", all);
+        return $"{string.Join(", ", all.Take(MostListed - 1))} and {all.Count - MostListed + 1} more";
+    }
 }

@@ -23,13 +23,16 @@ internal sealed class RehearsalCell(
     /// The length of the time window for the fault, which lets it fall into any phase of the monitor or heartbeat
     /// cycle.
     /// </summary>
-    private TimeSpan Window => cluster.Cluster.Timing.Token is var token && Monitor < token ? token : Monitor;
+    private TimeSpan Window => Monitor < cluster.Cluster.Timing.Token ? cluster.Cluster.Timing.Token : Monitor;
 
+    /// <summary>The longest time that monitors need to notice a death; zero for the other faults.</summary>
     private TimeSpan Monitor => LongestOf(service =>
         service.Victims.Max(each => service.MonitorOf(each) * each.Watch.Failures));
 
+    /// <summary>How long nothing must change for the run to end, while all services are up.</summary>
     private TimeSpan Hold => cluster.Hold + fault.Latency + Monitor;
 
+    /// <summary>How long nothing must change for the run to end, while a service is down.</summary>
     private TimeSpan Timeout =>
         cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Victims.First().FailureTimeout);
 
@@ -92,7 +95,7 @@ internal sealed class RehearsalCell(
     public TimelineRun Record(ulong seed) =>
         TimelineRun.Make(Read(), seed, OptionsOf(new RunObserver(services)), withChanges: false);
 
-    /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
+    /// <returns>For each service: where it ran before the fault, and how long and why it was down.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
         var observer = new RunObserver(services);
@@ -104,37 +107,50 @@ internal sealed class RehearsalCell(
         var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
         var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
-        // After a failed stop the target is still a member.
+        // After a failed stop the target is still a member, so only the fencing log shows that the fencing failed.
         var isInVain = wasFenced && fault.Name == "stop"
             && !run.Fencing.Any(each => each.Time > at.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
-        var cause = observer.Quorate.IsEmpty && observer.IsUnpluggedQuorate ? OutageCause.LostRace
-            : observer.Reachable.IsEmpty ? OutageCause.NoNode
-            : observer.Quorate.IsEmpty && NeedsQuorum ? OutageCause.NoQuorum
-            : !observer.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
-            : isInVain ? OutageCause.Unfenced
-            : OutageCause.NotStarted;
+        var cause = FindClusterWideCause(observer, isInVain);
+        // The earliest times at which the fenced nodes that have rejoined can have finished their boot.
         var boots = run.Fencing
             .Where(each => each.Kind == FencingKind.Restored && observer.Quorate.Contains(each.Target))
             .Select(each => each.Time + ShortestBoot.Ticks).ToList();
-        return
-        [
-            .. from service in services
-               let spans = observer.OutagesSince(service, at)
-               let end = spans.Length == 0 ? 0 : spans[^1].Until
-               select new Outage(this, service, seed, observer.NodesBefore(service, at), at, spans)
-               {
-                   Cause = run.VirtualTime >= scenario.Limit && spans.Length > 2 ? OutageCause.Recurs
-                       : end != run.VirtualTime.Ticks ? OutageCause.None
-                       : remaining.IsEmpty || new Bans(cluster.Cluster).Allowed(service).Overlaps(remaining) ? cause
-                       : OutageCause.Confined,
-                   Remaining = remaining,
-                   Obstacle = end == run.VirtualTime.Ticks ? ObstacleOf(service, run.Standstills[^1]) : null,
-                   BrokenInRun = broken.FirstOrDefault(),
-                   Broken = broken.Find(each => offenders.Blames(service, each.Promise)),
-                   WasFenced = wasFenced,
-                   AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
-               },
-        ];
+        return [.. services.Select(MeasureOutage)];
+
+        Outage MeasureOutage(RehearsedService service)
+        {
+            var spans = observer.OutagesSince(service, at);
+            var end = spans.Length == 0 ? 0 : spans[^1].Until;
+            var isStillDown = end == run.VirtualTime.Ticks;
+            var keepsFailing = run.VirtualTime >= scenario.Limit && spans.Length > 2;
+            return new Outage(this, service, seed, observer.NodesBefore(service, at), at, spans)
+            {
+                Cause = keepsFailing ? OutageCause.Recurs : CauseOf(service, isStillDown),
+                Remaining = remaining,
+                Obstacle = isStillDown ? ObstacleOf(service, run.Standstills[^1]) : null,
+                BrokenInRun = broken.FirstOrDefault(),
+                Broken = broken.Find(each => offenders.Blames(service, each.Promise)),
+                WasFenced = wasFenced,
+                AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
+            };
+        }
+
+        OutageCause CauseOf(RehearsedService service, bool isStillDown)
+        {
+            if (!isStillDown) return OutageCause.None;
+            var isConfined = !remaining.IsEmpty && !new Bans(cluster.Cluster).Allowed(service).Overlaps(remaining);
+            return isConfined ? OutageCause.Confined : cause;
+        }
+    }
+
+    /// <summary>Returns the cause that the cluster's final state gives for any service that is still down.</summary>
+    private OutageCause FindClusterWideCause(RunObserver observer, bool hasFencingFailed)
+    {
+        if (observer.Quorate.IsEmpty && observer.IsUnpluggedQuorate) return OutageCause.LostRace;
+        if (observer.Reachable.IsEmpty) return OutageCause.NoNode;
+        if (observer.Quorate.IsEmpty && NeedsQuorum) return OutageCause.NoQuorum;
+        if (!observer.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled) return OutageCause.Unfenced;
+        return hasFencingFailed ? OutageCause.Unfenced : OutageCause.NotStarted;
     }
 
     /// <summary>
@@ -149,6 +165,7 @@ internal sealed class RehearsalCell(
     private TimeSpan LongestOf(Func<RehearsedService, TimeSpan> wait) =>
         fault.IsDeath ? services.Select(wait).Where(each => each <= LongestWait).DefaultIfEmpty().Max() : default;
 
+    /// <summary>Fills in a step's placeholders. A step that names a resource is repeated for each target.</summary>
     private IEnumerable<string> Fill(string pattern)
     {
         var text = pattern.Replace(RehearsedFault.Home, cluster.Cluster.NameOf(node));

@@ -19,12 +19,19 @@ internal sealed class RehearsalRow(
 
     public string Name => $"{service.Id}-{fault.Name}";
 
-    public string Title => !fault.IsDeath ? fault.Title
-        : service.Victims.First().Id != service.LastMembers.First().Id ? $"its member {service.Victims.First().Id} dies"
-        : service.NeedsPrimary ? "its primary dies"
-        : service.IsReplicated ? "one instance dies"
-        : service.Members.Count() > 1 ? $"its last member, {service.LastMembers.First().Id}, dies"
-        : fault.Title;
+    public string Title
+    {
+        get
+        {
+            if (!fault.IsDeath) return fault.Title;
+            var victimId = service.Victims.First().Id;
+            var lastMemberId = service.LastMembers.First().Id;
+            if (victimId != lastMemberId) return $"its member {victimId} dies";
+            if (service.NeedsPrimary) return "its primary dies";
+            if (service.IsReplicated) return "one instance dies";
+            return service.Members.Count() > 1 ? $"its last member, {lastMemberId}, dies" : fault.Title;
+        }
+    }
 
     public int Runs => outages.Count;
 
@@ -66,14 +73,20 @@ internal sealed class RehearsalRow(
     public string Result => HasTrouble ? Trouble : Rehearsal.Time(Worst);
 
     /// <summary>The source of the least reliable duration that contributes to the downtime.</summary>
-    public TimeBasis Basis => fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)
-        ? TimeBasis.Guessed
-        : cluster.Models.SourcesOf(
-        [
-            .. service.Needs.Concat(cluster.Services.Where(other => other.Needs.Contains(service)))
-                .SelectMany(each => each.Members).Select(member => member.Agent),
-            .. cluster.Cluster.Fencing.Where(_ => outages.Any(each => each.WasFenced)).Select(device => device.Agent),
-        ]).Select(source => source.Basis).DefaultIfEmpty(TimeBasis.Guessed).Max();
+    public TimeBasis Basis
+    {
+        get
+        {
+            if (fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)) return TimeBasis.Guessed;
+            var dependents = cluster.Services.Where(other => other.Needs.Contains(service));
+            var members = service.Needs.Concat(dependents).SelectMany(each => each.Members);
+            var wasFenced = outages.Any(each => each.WasFenced);
+            var agents = members.Select(member => member.Agent);
+            if (wasFenced) agents = agents.Concat(cluster.Cluster.Fencing.Select(device => device.Agent));
+            var bases = cluster.Models.SourcesOf(agents).Select(source => source.Basis);
+            return bases.DefaultIfEmpty(TimeBasis.Guessed).Max();
+        }
+    }
 
     /// <summary>An explanation of the result of the worst run.</summary>
     public string Why => WorstOutage switch
@@ -106,6 +119,7 @@ internal sealed class RehearsalRow(
 
     private NodeSet Allowed => new Bans(cluster.Cluster).Allowed(service);
 
+    /// <summary>Describes a violated invariant, and the setting that causes it if one is known.</summary>
     /// <param name="service">Null if the violation may be that of any service.</param>
     public static string Explain(PromiseResult broken, RehearsedCluster cluster, RehearsedService? service = null) =>
         $"{Describe(broken.Promise)} {Hazards.FindCause(broken, cluster.Given, service)}".TrimEnd();

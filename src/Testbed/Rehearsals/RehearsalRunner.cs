@@ -74,7 +74,8 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take,
         bool isAlwaysLogged = false)
     {
-        if (phase != "" && !terminal.ErrorIsLive && (isAlwaysLogged || seeds.Count * (ulong)resources >= LeastLogged))
+        var isLogged = isAlwaysLogged || seeds.Count * (ulong)resources >= LeastLogged;
+        if (phase != "" && !terminal.ErrorIsLive && isLogged)
             terminal.Error.WriteLine(phase);
         using var progress = new ProgressLine(terminal, total);
         var done = 0L;
@@ -84,7 +85,9 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         void Take(TResult result)
         {
             take(result);
-            progress.Advance(phase, ++done <= total ? 1 : 0);
+            done++;
+            // Random faults that run for a given time can exceed the expected total.
+            progress.Advance(phase, done <= total ? 1 : 0);
         }
     }
 
@@ -98,25 +101,30 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         var open = services.ToHashSet();
         var untried = fault.Nodes;
         var homes = services.Select(cluster.HomeOf);
-        while (homes.Select(each => each & untried).Where(each => !each.IsEmpty).OrderBy(each => each.Count)
-                   .FirstOrDefault() is { IsEmpty: false } next)
+        while (true)
         {
+            // Continue with the service that runs on the fewest untried nodes.
+            var candidates = homes.Select(each => each & untried).Where(each => !each.IsEmpty);
+            var next = candidates.OrderBy(each => each.Count).FirstOrDefault();
+            if (next.IsEmpty) break;
             var node = fault.StrikesNode ? next.Select(each => each)[seed % (ulong)next.Count] : next.Lowest;
             var struck = fault.StrikesNode ? NodeSet.Of(node) : untried;
             var outages = batch.Run(node, seed);
             Interlocked.Increment(ref _runs);
             untried -= struck;
-            measured.AddRange(outages.Where(each => each.Homes.Overlaps(struck) && open.Remove(each.Service)));
-            measured.AddRange(
-                from each in outages
-                where each.Homes.IsEmpty && open.Remove(each.Service)
-                select each with { Cause = OutageCause.NeverRan });
+            foreach (var outage in outages.Where(each => each.Homes.Overlaps(struck)))
+                if (open.Remove(outage.Service))
+                    measured.Add(outage);
+            foreach (var outage in outages.Where(each => each.Homes.IsEmpty))
+                if (open.Remove(outage.Service))
+                    measured.Add(outage with { Cause = OutageCause.NeverRan });
             homes = outages.Where(each => open.Contains(each.Service)).Select(each => each.Homes);
         }
 
         return measured;
     }
 
+    /// <summary>The services that one run of a fault measures together. It caches the scenario for each node.</summary>
     private sealed record Batch(RehearsedCluster Cluster, RehearsedFault Fault, RehearsedService[] Services)
     {
         private readonly ConcurrentDictionary<NodeId, RehearsalCell> _cells = [];

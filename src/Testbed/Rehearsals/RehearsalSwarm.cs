@@ -4,7 +4,8 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>One way in which runs of the swarm fail.</summary>
-/// <param name="Name">The name of its files.</param>
+/// <param name="Name">The base name of its scenario and timeline files.</param>
+/// <param name="What">The description of the failure.</param>
 /// <param name="Service">The service that stays down; null if an invariant is violated.</param>
 internal sealed record SwarmFailure(string Name, string What, RehearsedService? Service)
 {
@@ -16,6 +17,7 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
     /// <summary>The violated invariant; null if a service stays down.</summary>
     public Promise? Broken { get; init; }
 
+    /// <summary>The advice that the report prints for the failure.</summary>
     public string Remedy { get; init; } = "";
 
     /// <summary>The change that prevents the failure; empty if no tried change does.</summary>
@@ -56,6 +58,10 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
     /// </summary>
     private readonly long _repairs = 2 + (long)(cluster.Timeout - RehearsedCluster.LeastTimeout).TotalSeconds / 30;
 
+    /// <summary>
+    /// The scenario file: a minute of random faults, after which all nodes are powered on every 30 s. Each service that
+    /// runs without faults must then come back.
+    /// </summary>
     public string Text => $$$"""
         ocf: 1
         name: {{{Name}}}
@@ -93,15 +99,17 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         Runs++;
         if (Failure.FirstOf(run) is not { } failure) return;
         var service = cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id);
-        var what = service is not null ? $"{service.Id} stays down"
-            : run.Promises.FirstOrDefault(each => each.Promise == failure.Promise) is { } broken
-                ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
-            : failure.Explanation;
-        if (Failures.Find(each => each.What == what) is not { } known)
-            Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service)
+        var what = service is not null ? $"{service.Id} stays down" : DescribeViolation(run, failure);
+        var known = Failures.Find(each => each.What == what);
+        if (known is null)
+        {
+            known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service)
             {
                 Broken = failure.Promise,
-            });
+            };
+            Failures.Add(known);
+        }
+
         known.Seeds.Add(run.Seed);
         known.Lines.AddRange([.. Failure.AllOf(run).Select(LineOf).Except(known.Lines)]);
     }
@@ -117,6 +125,11 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         };
         return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, search: null)?.Text ?? Text;
     }
+
+    private string DescribeViolation(RunResult run, Failure failure) =>
+        run.Promises.FirstOrDefault(each => each.Promise == failure.Promise) is { } broken
+            ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
+            : failure.Explanation;
 
     private string After(int seconds) => TimeText.Write(begin + TimeSpan.FromSeconds(seconds));
 

@@ -48,6 +48,7 @@ internal sealed class RehearsedCluster
     /// <summary>The configuration as given, with the parameters and the real names of the agents.</summary>
     public ClusterConfiguration Given { get; }
 
+    /// <summary>The configuration as it is simulated, with the agent names of <see cref="Models"/>.</summary>
     public ClusterConfiguration Cluster => Baseline.Cluster;
 
     public RehearsalModels Models { get; }
@@ -62,13 +63,19 @@ internal sealed class RehearsedCluster
     /// <summary>The time by which everything has started.</summary>
     public TimeSpan AtRest { get; }
 
-    /// <summary>Attributes that all nodes were given, because services do not run without them.</summary>
+    /// <summary>The attributes that were added to all nodes, because some services do not run without them.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Assumed { get; private init; } = [];
 
     /// <summary>How long the nodes may take to notice a fault, and to agree on it.</summary>
-    public TimeSpan Reaction => 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2)
-        + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen)
-            .DefaultIfEmpty().Max();
+    public TimeSpan Reaction
+    {
+        get
+        {
+            var attributes = Baseline.Agents.All.SelectMany(each => each.Value.Attributes);
+            var longestDampening = attributes.Select(attribute => attribute.Dampen).DefaultIfEmpty().Max();
+            return 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2) + longestDampening;
+        }
+    }
 
     /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
     public TimeSpan Hold => Reaction + Cluster.Properties.PriorityFencingDelay + PairLead.Of(Cluster)
@@ -89,6 +96,7 @@ internal sealed class RehearsedCluster
         var plain = new RehearsedCluster(managed, known);
         var values = new RuleAttributes(given).Admitting();
         if (plain.Running.Count == plain.Services.Count || values.Length == 0) return plain;
+        // Some services do not run. Try again with values for the unknown attributes that their rules read.
         var nodes = given.Nodes.Select(node =>
             node == NodeConfiguration.Gap ? node : node with { Attributes = [.. node.Attributes, .. values] });
         var assumed = new RehearsedCluster(managed with { Nodes = [.. nodes] }, known) { Assumed = values };
@@ -105,6 +113,7 @@ internal sealed class RehearsedCluster
         return scenario with { Expect = scenario.Expect with { Promises = [.. safety] } };
     }
 
+    /// <summary>Parses a scenario with all its invariants.</summary>
     public static Scenario ReadWhole(string text)
     {
         var read = ScenarioReader.Read(text, "rehearsal");
@@ -127,12 +136,26 @@ internal sealed class RehearsedCluster
         }
     }
 
+    /// <summary>Returns the nodes on which a service runs in the baseline.</summary>
     public NodeSet HomeOf(RehearsedService service) => _homes[service.Index];
 
+    /// <summary>Returns the longest time that a working device needs to power a node off.</summary>
     public TimeSpan OffTakes(FencingDevice device) =>
         Baseline.Devices[device.Index].OffTakes.High + device.AgentDelay;
 
-    private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes) => new(Cluster.AllNodes.Select(node => Cluster
-        .LevelsOf(node).Sum(level => level.Guards.Select(takes).DefaultIfEmpty().Max().Ticks
-            + level.Devices.Max(device => takes(device) + device.LongestDelay).Ticks)).Max());
+    /// <summary>
+    /// Returns the time to go through all fencing levels of a node, for the node where that is longest. A level takes
+    /// as long as its slowest guard plus its slowest device.
+    /// </summary>
+    private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes)
+    {
+        return new TimeSpan(Cluster.AllNodes.Select(node => Cluster.LevelsOf(node).Sum(TicksOf)).Max());
+
+        long TicksOf(FencingLevel level)
+        {
+            var slowestGuard = level.Guards.Select(takes).DefaultIfEmpty().Max();
+            var slowestDevice = level.Devices.Max(device => takes(device) + device.LongestDelay);
+            return slowestGuard.Ticks + slowestDevice.Ticks;
+        }
+    }
 }

@@ -9,7 +9,8 @@ namespace Ocf.Cli;
 internal sealed record RehearsedInput(
     ImportedCluster Source, PacemakerOrigin? Origin, IReadOnlyList<DoctorFinding> Doctor)
 {
-    /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
+    /// <summary>Reads a single cluster.yaml, or else imports the files of a Pacemaker cluster.</summary>
+    /// <exception cref="CommandFailure">No file describes a cluster, or a file has errors.</exception>
     public static RehearsedInput Read(IReadOnlyList<string> paths, Terminal terminal)
     {
         var files = ClusterSource.Texts(paths, terminal);

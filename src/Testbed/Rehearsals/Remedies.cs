@@ -56,6 +56,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     public static bool CanRace(ClusterConfiguration cluster) =>
         cluster is { MemberNodes.Count: 2, Quorum.Witness: null, Properties.PriorityFencingDelay.Ticks: 0 };
 
+    /// <summary>Returns the remedies that fit the cause of an outage, in the order in which to try them.</summary>
     /// <param name="rows">The rows of one fault, all with the same cause.</param>
     public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
     {
@@ -65,32 +66,27 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             return fault.IsDeath
                 ? ShorterMonitors(services.FindAll(IsSlow))
                 : [.. ShorterTimeouts(rows), .. ShorterToken()];
+        // Whether the fault itself takes out a fence device or a whole site. Another power switch is then not proposed.
         var hitsSupply = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].WorstOutage switch
         {
             null => MoreNodes(services),
             { Broken: not null } => Safety(),
-            { Cause: OutageCause.Confined } =>
-            [
-                .. MoreNodes(services),
-                .. Both(
-                    MoreNodes(services),
-                    _cluster.Properties.FencingEnabled ? [.. Fallbacks(hitsSupply), .. Quorum()] : Fencing()),
-            ],
+            { Cause: OutageCause.Confined } => ForConfinedServices(services, hitsSupply),
             // No delay is tried, because it favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
-                when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply: false))],
-            { Cause: OutageCause.NoQuorum } => [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
+                when fault.Name == "network" =>
+                [.. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply: false))],
+            { Cause: OutageCause.NoQuorum } =>
+                [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
             { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
-            { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. HeadStart(), .. Quorum()],
+            { Cause: OutageCause.NoNode or OutageCause.Recurs } =>
+                [.. Delay(), .. HeadStart(), .. Quorum()],
             _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],
-            _ when fault.Name == "stop" =>
-            [
-                .. Fencing(), .. FenceOnStop(services), .. Both(Fencing(), FenceOnStop(services)),
-                .. MoreNodes(services), .. Quorum(), .. Fallbacks(hitsSupply: false),
-            ],
-            _ when services.Exists(each => each.UsesDlm) => [.. Fencing(), .. MoreNodes(services), .. TicketArbiters()],
+            _ when fault.Name == "stop" => ForFailedStop(services),
+            _ when services.Exists(each => each.UsesDlm) =>
+                [.. Fencing(), .. MoreNodes(services), .. TicketArbiters()],
             _ => [.. MoreNodes(services), .. TicketArbiters()],
         };
     }
@@ -99,6 +95,24 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
         service is null ? Safety() : [.. Recovery(service.Needs), .. Fallbacks(hitsSupply: false), .. Quorum()];
 
+    private IEnumerable<Remedy> ForConfinedServices(IReadOnlyList<RehearsedService> services, bool hitsSupply)
+    {
+        IEnumerable<Remedy> takeover = _cluster.Properties.FencingEnabled
+            ? [.. Fallbacks(hitsSupply), .. Quorum()]
+            : Fencing();
+        return [.. MoreNodes(services), .. Both(MoreNodes(services), takeover)];
+    }
+
+    private IEnumerable<Remedy> ForFailedStop(IReadOnlyList<RehearsedService> services) =>
+    [
+        .. Fencing(),
+        .. FenceOnStop(services),
+        .. Both(Fencing(), FenceOnStop(services)),
+        .. MoreNodes(services),
+        .. Quorum(),
+        .. Fallbacks(hitsSupply: false),
+    ];
+
     /// <summary>
     /// Returns whether a shorter monitor interval would save enough time. A trial that gains more than the interval
     /// shrinks was only lucky with its agents' random durations.
@@ -106,6 +120,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private static bool IsSlow(RehearsedService service) =>
         service.Victims.Any(each => service.MonitorOf(each) - DefaultMonitor >= Adviser.LeastGain);
 
+    /// <summary>Combines each first remedy with each second one, unless they have a fix in common.</summary>
     private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
         firsts.SelectMany(first => seconds.Where(each => !each.Fixes.Any(first.Fixes.Contains)).Select(first.And));
 
@@ -189,6 +204,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         if (_cluster.Quorum.Witness is null && _cluster.MemberNodes.Count > 1) yield return Arbiter;
     }
 
+    /// <summary>Proposes a further fencing level: a power switch, or the nodes' watchdogs.</summary>
     private IEnumerable<Remedy> Fallbacks(bool hitsSupply)
     {
         if (!hitsSupply && CanAddPowerSwitch) yield return PowerSwitch();
@@ -223,6 +239,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             next with { Fencing = [.. next.Fencing.SkipLast(1), next.Fencing[^1] with { Delays = delays }] };
     }
 
+    /// <summary>Returns the remedy that adds a device for all nodes as their last fencing level.</summary>
     private static Remedy LastLevel(string text, string agent, TimeSpan timeout, Fix fix) => new(text, [fix], cluster =>
     {
         var device = new FencingDevice(
@@ -245,16 +262,19 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// </summary>
     private IEnumerable<Remedy> HeadStart()
     {
-        if (IsPair && !HasWatchdog && _cluster.LevelsOf(_cluster.MemberNodes.Lowest)
-                .SelectMany(level => level.Devices).FirstOrDefault(each => !each.IsKdump) is { } device)
+        if (!IsPair || HasWatchdog) yield break;
+        var devices = _cluster.LevelsOf(_cluster.MemberNodes.Lowest).SelectMany(level => level.Devices);
+        if (devices.FirstOrDefault(each => !each.IsKdump) is { } device)
             yield return Delay(device, rehearsed.OffTakes(device) + TimeSpan.FromSeconds(5));
     }
 
+    /// <summary>Returns the remedy that makes the last node wait before it fences, so the first node wins.</summary>
     private Remedy Delay(FencingDevice device, TimeSpan least)
     {
         var node = _cluster.MemberNodes.Select(each => each)[^1];
         var delays = new TimeSpan[_cluster.Nodes.Count];
-        var time = delays[node.Index] = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
+        var time = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
+        delays[node.Index] = time;
         return OfDevices(
             $"give {device.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(time)}}}' as its only delay",
             [device], id => new Fix.Delay(id, _cluster.MemberNodes.Lowest, time),
@@ -267,8 +287,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// </summary>
     private IEnumerable<Remedy> ShorterToken()
     {
-        if (origin?.WatchdogWait is not { } wait || _cluster.Fencing is not [{ Agent: FencingDevice.WatchdogAgent } it])
-            yield break;
+        if (origin?.WatchdogWait is not { } wait) yield break;
+        if (_cluster.Fencing is not [{ Agent: FencingDevice.WatchdogAgent } it]) yield break;
         var timing = TimingOptions.Default;
         var timeout = TimeSpan.FromSeconds(Math.Ceiling(Math.Max(wait.TotalSeconds, LeastWait(timing).TotalSeconds)));
         if (it.Timeout - timeout >= Adviser.LeastGain)
@@ -293,6 +313,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= longest)
             .DistinctBy(each => each.Id).ToList();
         if (early.Count == 0 || !rows.Any(row => row.WorstOutage is { WasFenced: true })) yield break;
+        // A kdump device gets 30 s. Any other gets 2.5 times its power-off time, rounded up to a multiple of 10 s.
         var timeout = TimeSpan.FromSeconds(
             early.Max(each => each.IsKdump ? 30 : 10 * Math.Ceiling(rehearsed.OffTakes(each).TotalSeconds / 4)));
         early.RemoveAll(each => each.Timeout <= timeout);
@@ -303,6 +324,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 device => device with { Timeout = timeout });
     }
 
+    /// <summary>Returns the remedy that applies a change to each of the given fence devices.</summary>
     private static Remedy OfDevices(
         string text, List<FencingDevice> some, Func<string, Fix> fix, Func<FencingDevice, FencingDevice> change) =>
         new(text, some.ConvertAll(each => fix(each.Id)), cluster => cluster with
@@ -310,6 +332,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             Fencing = [.. cluster.Fencing.Select(each => some.Exists(one => one.Id == each.Id) ? change(each) : each)],
         });
 
+    /// <summary>Proposes settings that let a dead resource be restarted: each alone, and then all together.</summary>
     private static IEnumerable<Remedy> Recovery(IReadOnlyList<RehearsedService> services)
     {
         Remedy[] all =
@@ -332,9 +355,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
     private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'monitor: 10s'",
-        (service, each) =>
-            service.Victims.Contains(each) && service.MonitorOf(each) > DefaultMonitor, WithDefaultMonitor,
-        id => new Fix.Monitor(id));
+        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > DefaultMonitor,
+        WithDefaultMonitor, id => new Fix.Monitor(id));
 
     private static Resource WithDefaultMonitor(Resource resource) => resource with { Monitor = DefaultMonitor };
 
@@ -343,6 +365,9 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } },
         id => new Fix.Response(id, "stop", OnFail.Fence));
 
+    /// <summary>
+    /// Returns the remedy that gives a setting to every member resource that lacks it; nothing if none does.
+    /// </summary>
     private static IEnumerable<Remedy> OfMembers(
         IReadOnlyList<RehearsedService> services, string setting, Func<RehearsedService, Resource, bool> lacks,
         Func<Resource, Resource> change, Func<string, Fix> fix)
@@ -357,6 +382,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                     Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
                 }));
 
+        // The id as the cluster file has it, without the suffix of a clone instance.
         static string WrittenId(Resource each) => each.Instance is null ? each.Id : each.Id[..each.Id.LastIndexOf('-')];
     }
 
@@ -381,12 +407,16 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
         IEnumerable<Remedy> Open(Func<string, string> text, Func<RehearsedService, NodeSet> nodes, bool lifts)
         {
-            if (needs.FindAll(each => !nodes(each).IsEmpty) is not [_, ..] some) yield break;
-            yield return new(
-                text(Rehearsal.List(some.Select(each => each.Id))),
-                some.ConvertAll<Fix>(it => lifts ? new Fix.Unban(it.Id, nodes(it)) : new Fix.Admit(it.Id, nodes(it))),
-                cluster => some.Aggregate(cluster, (last, it) =>
-                    lifts ? new Bans(last).Lift(it, nodes(it)) : new Bans(last).Raise(it, nodes(it), least: 1)));
+            var some = needs.FindAll(each => !nodes(each).IsEmpty);
+            if (some.Count == 0) yield break;
+            var description = text(Rehearsal.List(some.Select(each => each.Id)));
+            var fixes = some.ConvertAll<Fix>(service =>
+                lifts ? new Fix.Unban(service.Id, nodes(service)) : new Fix.Admit(service.Id, nodes(service)));
+            yield return new(description, fixes, cluster => some.Aggregate(cluster, AllowService));
+
+            ClusterConfiguration AllowService(ClusterConfiguration last, RehearsedService service) => lifts
+                ? new Bans(last).Lift(service, nodes(service))
+                : new Bans(last).Raise(service, nodes(service), least: 1);
         }
     }
 

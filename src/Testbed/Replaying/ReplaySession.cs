@@ -76,6 +76,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
         }
     }
 
+    /// <summary>Executes a command that moves through the run. Returns an error message, or null on success.</summary>
     private string? Go(string command, string? argument)
     {
         var before = machine.Look();

@@ -23,7 +23,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         else if (machine.IsOver) _output.WriteLine("  the run is over");
     }
 
-    /// <param name="node">The one to show; null for all.</param>
+    /// <param name="node">The name of the node to show; null for all nodes.</param>
     public void ShowState(string? node)
     {
         foreach (var shown in machine.Look().Nodes)
@@ -59,7 +59,8 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
             }
 
             ShowAlike(alike);
-            if (++lines > CausesShown) break;
+            lines++;
+            if (lines > CausesShown) break;
             _output.WriteLine($"{(shown is null ? "" : "because ")}{Describe(recorded)}");
             shown = recorded;
             alike = 0;

@@ -4,7 +4,7 @@ using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>Trace files as the commands write and read them.</summary>
+/// <summary>Reads and writes the trace files of recorded runs, and defines the options that name them.</summary>
 internal static class TraceFiles
 {
     /// <summary>
@@ -46,7 +46,8 @@ internal static class TraceFiles
         {
             Span<byte> start = stackalloc byte[64];
             using var stream = File.OpenRead(path);
-            return TraceReader.IsTrace(start[..stream.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)]);
+            var length = stream.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
+            return TraceReader.IsTrace(start[..length]);
         });
     }
 
@@ -75,6 +76,7 @@ internal static class TraceFiles
             ? $"'{path}' is a scenario, and no trace of a run: say which run of it with --seed N"
             : $"there is no file '{path}'");
 
+    /// <summary>Runs a read operation, and turns an I/O error into a usage error that names the file.</summary>
     private static T Reading<T>(string path, Func<T> read)
     {
         try

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>Formats the command line with which a user can repeat a run.</summary>
-/// <param name="Verb">Such as <c>sim run</c>.</param>
+/// <param name="Verb">The subcommand, such as <c>sim run</c>.</param>
 internal sealed record CommandText(string Verb, string FileName)
 {
     private static readonly char[] NeedQuotes = [' ', '\'', '"', '$', '*', '?', '(', ')', '&', ';', '<', '>', '|', '`'];

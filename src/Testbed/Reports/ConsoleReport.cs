@@ -31,8 +31,10 @@ internal sealed class ConsoleReport(Terminal terminal)
         if (scenario.Story.Count > 0) WriteStory(scenario);
         _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
         var idle = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-        foreach (var claim in idle[false]) WriteClaim(claim, explain: true, IsPremature(claim, scenario));
-        JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), _out);
+        var exercised = idle[false];
+        var notExercised = idle[true];
+        foreach (var claim in exercised) WriteClaim(claim, explain: true, IsPremature(claim, scenario));
+        JudgementText.WriteNotExercised(notExercised.Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits) WriteLimit(limit);
         JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         _out.WriteLine();
@@ -49,8 +51,12 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine($"{Mark(scenario.Verdict)}  {scenario.Name}: {Measures(scenario)}, {Identity(scenario)}");
         if (scenario.Note != "") _out.WriteLine($"        {scenario.Note}");
         foreach (var claim in scenario.Claims)
-            if ((claim.Verdict != Verdict.Held && !claim.IsUnseen) || JudgementText.Reasons(claim.Judgements).Any())
+        {
+            var isFailedOrOpen = claim.Verdict != Verdict.Held && !claim.IsUnseen;
+            if (isFailedOrOpen || JudgementText.Reasons(claim.Judgements).Any())
                 WriteClaim(claim, explain: scenario.Verdict != RunVerdict.Passed);
+        }
+
         if (scenario.Excused is { Excused: > 0, Line: { } share }) _out.WriteLine($"        {share}");
         // Most runs leave some invariant unexercised. A run that exercises none must not look like an ordinary pass.
         var invariants = scenario.Claims.Where(claim => claim.Judgements.Runs > 0).ToList();
@@ -81,7 +87,7 @@ internal sealed class ConsoleReport(Terminal terminal)
     /// <param name="explain">
     /// Whether to print failure details. False for an expected failure in a report of several scenarios.
     /// </param>
-    /// <param name="isPremature">A remark says that the claim held only before its fault took effect.</param>
+    /// <param name="isPremature">Whether the claim held only before its fault took effect.</param>
     private void WriteClaim(ClaimReport claim, bool explain, bool isPremature = false)
     {
         var mark = claim.IsUnseen ? Unseen : Mark(claim.Verdict);

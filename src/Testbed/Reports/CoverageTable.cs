@@ -28,6 +28,7 @@ internal static class CoverageTable
                 WriteFeatures(scenario.Name, [.. coverage.Features], [.. pairs], output);
     }
 
+    /// <summary>Appends the coverage to a Markdown page, as a collapsed table.</summary>
     public static void Append(RunReport report, StringBuilder page)
     {
         var rows = Sum(report);
@@ -68,6 +69,7 @@ internal static class CoverageTable
         json.WriteEndObject();
     }
 
+    /// <summary>Lists each generated feature with the features that it never occurred together with.</summary>
     private static void WriteFeatures(
         string scenario, (string Name, long Runs)[] features, (string One, string Other)[] pairs, TextWriter output)
     {
@@ -99,6 +101,7 @@ internal static class CoverageTable
             + $"{Words.Count(pairs.Length, "pair")} of them never met");
     }
 
+    /// <summary>Adds up the coverage of all scenarios. Their rows are matched by position.</summary>
     private static List<Row> Sum(RunReport report)
     {
         var rows = new List<Row>();
@@ -110,7 +113,8 @@ internal static class CoverageTable
                 if (index == rows.Count) rows.Add(new Row(group, name, Count: 0, Scenarios: 0));
                 var row = rows[index];
                 var reached = count > 0 ? 1 : 0;
-                rows[index++] = row with { Count = row.Count + count, Scenarios = row.Scenarios + reached };
+                rows[index] = row with { Count = row.Count + count, Scenarios = row.Scenarios + reached };
+                index++;
             }
         }
 

@@ -20,7 +20,7 @@ internal static class EventLines
     }
 
     /// <summary>
-    /// The key events of a run on real nodes. The packets are not seen there, and causes are unknown.
+    /// Writes only the key events of a run on real nodes, where packets are not observed and causes are unknown.
     /// </summary>
     public static void WriteReal(ScenarioResults results, Stream stream)
     {
@@ -52,6 +52,7 @@ internal static class EventLines
         stream.WriteByte((byte)'\n');
     }
 
+    /// <summary>Merges the events, lost packets and key events of a simulated run, ordered by number.</summary>
     private sealed class Lines(ScenarioResults results, Stream stream)
     {
         private readonly Recording _recording = results.Recording;
@@ -94,6 +95,7 @@ internal static class EventLines
             if (_beats > 0) WriteBeats(results.Shown.VirtualTime.Ticks);
         }
 
+    /// <summary>Returns whether an event gets a line: it is no heartbeat, or it has caused something else.</summary>
         private bool IsWritten(long number) =>
             _causes.Contains(number) || !EventWords.IsBeat(_recording.Events[(int)number - 1].Content);
 
@@ -128,6 +130,7 @@ internal static class EventLines
             }
         }
 
+    /// <summary>Writes the number of heartbeats of the last second, once a new second has begun.</summary>
         private void CountBeats(long now)
         {
             var second = now / TimeSpan.TicksPerSecond;

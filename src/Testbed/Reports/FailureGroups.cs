@@ -52,7 +52,8 @@ internal sealed class FailureGroups
     /// </summary>
     public IEnumerable<string> Lines()
     {
-        if (!_groups.Values.SelectMany(group => group.Seeds).Distinct().Skip(1).Any()) yield break;
+        var hasSeveralSeeds = _groups.Values.SelectMany(group => group.Seeds).Distinct().Skip(1).Any();
+        if (!hasSeveralSeeds) yield break;
         yield return "Failures by kind";
         foreach (var (id, _, example, runs, seeds) in Ordered)
         {

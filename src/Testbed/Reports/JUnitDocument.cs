@@ -3,6 +3,7 @@ using System.Xml;
 
 namespace Ocf.Cli;
 
+/// <summary>The outcome of a JUnit test case.</summary>
 internal enum JUnitResult
 {
     Passed,
@@ -15,6 +16,7 @@ internal enum JUnitResult
     Error,
 }
 
+/// <summary>A test case of a JUnit report.</summary>
 /// <param name="Type">The kind of a failure or an error.</param>
 /// <param name="Details">What is shown below the message of a failure or an error.</param>
 internal sealed record JUnitCase(
@@ -23,6 +25,7 @@ internal sealed record JUnitCase(
     public bool IsRed => Result is JUnitResult.Failure or JUnitResult.Error;
 }
 
+/// <summary>A test suite of a JUnit report.</summary>
 /// <param name="File">The file that the cases are about; empty if there is none.</param>
 internal sealed record JUnitSuite(string Name, string File, TimeSpan Time, IReadOnlyList<JUnitCase> Cases)
 {
@@ -31,7 +34,7 @@ internal sealed record JUnitSuite(string Name, string File, TimeSpan Time, IRead
     public IReadOnlyList<(string Name, string Value)> Properties { get; init; } = [];
 
     /// <summary>
-    /// Makes the suite red exactly if its command fails, because a build server judges by the file and not by the exit
+    /// Makes the suite fail exactly if its command fails, because a build server judges by the file and not by the exit
     /// code. A scenario that is meant to fail passes with failed claims, and fails without any.
     /// </summary>
     /// <param name="why">The message for a suite that fails although none of its cases does.</param>
@@ -110,7 +113,10 @@ internal static class JUnitDocument
         xml.WriteEndElement();
     }
 
-    /// <summary>XML cannot hold most control characters, which a path or an agent's output may have.</summary>
+    /// <summary>
+    /// Replaces the characters that XML cannot hold with spaces. A path or an agent's output may have such control
+    /// characters.
+    /// </summary>
     private static string Legal(string text) =>
         string.Concat(text.Select(each => XmlConvert.IsXmlChar(each) || char.IsSurrogate(each) ? each : ' '));
 

@@ -8,8 +8,8 @@ using Ocf.Sim.Coyote;
 namespace Ocf.Cli;
 
 /// <summary>
-/// Fills a <see cref="FaultMatrix"/>, distributing its cells over threads and shards. Within each cell, a Coyote engine
-/// tries the second fault at every moment, and then every further fault at every moment.
+/// Fills a <see cref="FaultMatrix"/>, distributing its cells over threads and shards. Within each cell, an engine of
+/// Coyote (a systematic testing library) tries the second fault at every moment, and then every further fault likewise.
 /// </summary>
 /// <param name="enough">The time after which no new run starts; null for no limit.</param>
 internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpan? enough, CancellationToken stop)
@@ -37,8 +37,8 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         var rows = space.Faults.Where((_, i) => faults[i] is { CanBeFirst: true, SameAs: null }).ToList();
         // Single faults come first, so that a search which is cut short has them.
         SearchedFault?[] seconds = [.. space.Depth > 1 ? space.Faults : []];
-        var pairs = rows.Select(first => (First: first, Second: (SearchedFault?)null))
-            .Concat(rows.SelectMany(_ => seconds, (first, second) => (first, second)));
+        var singleFaults = rows.Select(first => (First: first, Second: (SearchedFault?)null));
+        var pairs = singleFaults.Concat(rows.SelectMany(_ => seconds, (first, second) => (first, second)));
         var mine = shard.Of(pairs).ToList();
         var cells = new List<MatrixCell>();
         var failed = 0;
@@ -49,7 +49,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
                 mine, each => Explore(each.First, each.Second), cell =>
                 {
                     cells.Add(cell);
-                    failed += cell.FailedRuns > 0 ? 1 : 0;
+                    if (cell.FailedRuns > 0) failed++;
                     progress.Advance($"cells, {failed} failed");
                 }, jobs, stop);
         }
@@ -77,7 +77,13 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
     {
         var possible = new HashSet<SearchedFault>();
         var roles = new List<(NodeId Node, string Role)>();
-        foreach (var seed in seeds.All()) new FaultSequence(space, [null], _ => 0) { OnRest = Note }.Play(seed);
+        // A sequence without faults only waits until the cluster has settled.
+        foreach (var seed in seeds.All())
+        {
+            var emptySequence = new FaultSequence(space, [null], _ => 0) { OnRest = Note };
+            emptySequence.Play(seed);
+        }
+
         var symmetry = new NodeSymmetry(space);
         var byNode = roles.ToLookup(each => each.Node, each => each.Role);
         return
@@ -93,6 +99,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         }
     }
 
+    /// <summary>Runs every sequence that begins with the given faults, with each seed.</summary>
     private MatrixCell Explore(SearchedFault first, SearchedFault? second)
     {
         var cell = new MatrixCell(first.Name, second?.Name);
@@ -116,6 +123,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         }
     }
 
+    /// <summary>Describes the cases that the search treats as equivalent, and so runs only once.</summary>
     private IEnumerable<string> AssumedEqual(MatrixFault[] faults)
     {
         yield return $"all latencies, durations and orders of messages, to those of --seeds {seeds}";
@@ -131,7 +139,8 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
             + $"{Words.Span(space.Waits.Down)} while a service is down";
         if (space.Cluster.Given.AllNodes.Count > FaultCatalog.MostNodesForAllSplits)
             yield return "all splits with several nodes on each side, to that into the first and the second half";
-        if (faults.Count(each => each.SameAs is not null) is > 0 and var twins)
+        var twins = faults.Count(each => each.SameAs is not null);
+        if (twins > 0)
             yield return $"{Words.Count(twins, "first fault")}, to the same fault of a neighbour that is configured "
                 + "alike and runs the same";
     }

@@ -47,7 +47,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             Lasting = [$"power-off: {name}"], KeepsOff = NodeSet.Of(node), Removes = ("power", node),
         };
         yield return power;
-        if (Break(each => each.IsKdump, "slow, takes: 10s..20s") is [_, ..] dumps)
+        var dumps = Break(each => each.IsKdump, "slow, takes: 10s..20s");
+        if (dumps.Length > 0)
             yield return power with
             {
                 Name = $"panic-{name}", Title = $"the kernel of {name} panics", Lasting = [.. dumps, .. power.Lasting],
@@ -108,12 +109,13 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             };
     }
 
+    /// <summary>Returns the steps that cut a node off from every arbiter.</summary>
     private string[] CutOff(string node) =>
         [.. _quorum.Arbiters.Select(host => $"fail-witness: {{how: cut, name: {Quote(host)}, from: {node}}}")];
 
     /// <summary>
-    /// Lists the faults of links and networks. A pair needs fewer: every cut is the same split, and packet loss on one
-    /// node equals loss on the other.
+    /// Lists the faults of links and networks. A cluster of two nodes needs fewer: its only link is covered by the
+    /// split, and packet loss on one node equals loss on the other.
     /// </summary>
     private IEnumerable<SearchedFault> OfLinks()
     {
@@ -134,7 +136,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             {
                 Lasting = [$"drop: {{from: {from}, to: {to}, both-ways: true}}"],
             };
-        foreach (var name in _nodes.Length == 2 ? [NameOf(_nodes[0])] : ends)
+        string[] lossyNodes = _nodes.Length == 2 ? [NameOf(_nodes[0])] : ends;
+        foreach (var name in lossyNodes)
             yield return new($"lossy-{name}", $"the links of {name} lose {Loss}")
             {
                 Lasting = [$"link: {{from: {name}, both-ways: true, loss: {Loss}}}"],
@@ -152,13 +155,16 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private IEnumerable<NodeSet> Sides()
     {
         var singles = _nodes.Select(node => NodeSet.Of(node)).ToList();
+        var firstHalf = singles.Take(_nodes.Length / 2);
+        var pairs = singles.SelectMany((_, i) => singles.Skip(i + 1), (one, other) => one | other);
         var sides = _nodes.Length > MostNodesForAllSplits
-            ? singles.Append(singles.Take(_nodes.Length / 2).Aggregate((all, each) => all | each))
-            : singles.Concat(singles.SelectMany((_, i) => singles.Skip(i + 1), (one, other) => one | other));
+            ? singles.Append(firstHalf.Aggregate((all, each) => all | each))
+            : singles.Concat(pairs);
         return sides.Where(side =>
             2 * side.Count < _nodes.Length || (2 * side.Count == _nodes.Length && side.Contains(_nodes[0])));
     }
 
+    /// <summary>Lists the faults of what the nodes share: power, disks, fence devices, witnesses and sites.</summary>
     private IEnumerable<SearchedFault> OfSharedParts() =>
     [
         new("blackout", "all nodes lose power for 10 s") { Passing = ["for: 10s, power-off: all"] },
@@ -288,7 +294,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
                 Lasting = [$"ban: {{resource: {group}, node: owner({first.Id})}}"],
                 Applies = facts => !facts.ActiveOn(first.Index).IsEmpty,
             };
-        foreach (var node in service is { NeedsPrimary: true, Groups.Count: 1 } ? _nodes : [])
+        var canSwitchOver = service is { NeedsPrimary: true, Groups.Count: 1 };
+        foreach (var node in canSwitchOver ? _nodes : [])
             yield return new($"switchover-{id}-{NameOf(node)}", $"switchover of {id} to {NameOf(node)}")
             {
                 Passing = [$"switchover: {{resource: {group}, to: {NameOf(node)}}}"],
@@ -301,6 +308,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 
     private static string Quote(string text) => $"'{text.Replace("'", "''")}'";
 
+    /// <summary>Returns the steps that make the matching fence devices fail in the given way.</summary>
     private string[] Break(Func<FencingDevice, bool> which, string how) =>
         RehearsedFault.Break(_cluster.Fencing.Where(which), how);
 

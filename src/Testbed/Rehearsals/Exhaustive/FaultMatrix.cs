@@ -18,6 +18,7 @@ internal enum OperatorNeed
     Command,
 }
 
+/// <summary>An invariant that a sequence of faults has violated.</summary>
 /// <param name="IsSafety">Whether the violation makes the run unsafe. A fence loop counts as unsafe too.</param>
 internal sealed record BrokenInvariant(string Invariant, bool IsSafety, string Explanation)
 {
@@ -43,10 +44,12 @@ internal sealed record SequenceOutcome
     /// <summary>Why an invariant has no verdict; null if all have one.</summary>
     public string? Undecided { get; init; }
 
+    /// <summary>The names of the exemptions that the run needed.</summary>
     public required IReadOnlyList<string> Exemptions { get; init; }
 
     public required OperatorNeed Operator { get; init; }
 
+    /// <summary>The ids of the services that did not recover while the faults lasted.</summary>
     public required IReadOnlyList<string> DownUntilRepaired { get; init; }
 
     /// <summary>
@@ -54,6 +57,7 @@ internal sealed record SequenceOutcome
     /// </summary>
     public required decimal DowntimeSeconds { get; init; }
 
+    /// <summary>The id of the service with the longest downtime; null if no service that recovered was down.</summary>
     public string? LongestDown { get; init; }
 
     /// <summary>A sort key for outcomes, by which the worst comes last.</summary>
@@ -72,18 +76,28 @@ internal sealed record MatrixCell(string First, string? Second)
     /// <summary>Zero if the second fault never has a target.</summary>
     public long Runs { get; set; }
 
+    /// <summary>The number of points at which the search had several ways to continue.</summary>
     public long ChoicePoints { get; set; }
 
     public long FailedRuns { get; set; }
 
+    /// <summary>The number of runs that needed an exemption.</summary>
     public long ExcusedRuns { get; set; }
 
     /// <summary>For each exemption, the number of runs that needed it.</summary>
     public SortedDictionary<string, long> Exemptions { get; set; } = new(StringComparer.Ordinal);
 
     /// <summary>Null if the sequences that were not tried could still be unsafe.</summary>
-    public bool? Safe => Worst?.Severity.IsUnsafe == true ? false : Exhausted ? true : null;
+    public bool? Safe
+    {
+        get
+        {
+            if (Worst?.Severity.IsUnsafe == true) return false;
+            return Exhausted ? true : null;
+        }
+    }
 
+    /// <summary>The greatest intervention that any of the runs needed.</summary>
     public OperatorNeed Operator { get; set; }
 
     /// <summary>The longest downtime among the services that recovered by themselves.</summary>
@@ -103,11 +117,13 @@ internal sealed record MatrixCell(string First, string? Second)
     }
 }
 
+/// <summary>A fault as it is listed in the matrix.</summary>
 /// <param name="CanBeFirst">False if the fault has no target in the settled cluster.</param>
 /// <param name="SameAs">The symmetric fault whose row also stands for this one; null if there is none.</param>
 internal sealed record MatrixFault(string Name, string Title, bool CanBeFirst, string? SameAs);
 
 /// <summary>What all scenarios of one rehearsal have in common.</summary>
+/// <param name="Limit">The limit of a run's simulated time.</param>
 /// <param name="Cluster">The parts <c>cluster</c> and <c>agents</c>, without passwords.</param>
 internal sealed record ScenarioFrame(string Limit, string Cluster, string InitialSteps)
 {
@@ -166,6 +182,7 @@ internal sealed record FaultMatrix
 
     public long ExcusedRuns => Cells.Sum(each => each.ExcusedRuns);
 
+    /// <summary>Describes the cases that the search has treated as equivalent, and so has run only once.</summary>
     public required IReadOnlyList<string> AssumedEqual { get; init; }
 
     /// <summary>What the figures rest on, and what was not rehearsed.</summary>
@@ -178,9 +195,15 @@ internal sealed record FaultMatrix
     public required ScenarioFrame Scenario { get; init; }
 
     [JsonIgnore]
-    public int ExitCode => !Passed ? Cli.ExitCode.ClaimFailed
-        : Cells.Any(each => !each.Exhausted || each.Worst?.Undecided is not null) ? Cli.ExitCode.Undecided
-        : Cli.ExitCode.Success;
+    public int ExitCode
+    {
+        get
+        {
+            if (!Passed) return Cli.ExitCode.ClaimFailed;
+            var isUndecided = Cells.Any(each => !each.Exhausted || each.Worst?.Undecided is not null);
+            return isUndecided ? Cli.ExitCode.Undecided : Cli.ExitCode.Success;
+        }
+    }
 
     public FaultMatrix WithLimit(TimeSpan? maxDowntime) =>
         this with { MaxDowntimeSeconds = maxDowntime is { } limit ? JsonText.Seconds(limit) : null };

@@ -5,11 +5,11 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>
-/// Drives one run of an exhaustive rehearsal. It waits until the cluster has settled ("calm") and injects ("strikes")
-/// the first fault. At each transition of the recovery, <c>choose</c> decides whether the next fault is injected now;
-/// at the latest it is injected when the cluster is calm again. After the last fault and another calm period, the
-/// faults are repaired, and then the operator commands are reverted. Every action is logged as a scenario step, so that
-/// the run can be replayed.
+/// Drives one run of an exhaustive rehearsal. It waits until the cluster has settled (is "calm") and injects the first
+/// fault. At each transition of the recovery, <c>choose</c> decides whether the next fault is injected now; at the
+/// latest it is injected when the cluster is calm again. After the last fault and another calm period, the faults are
+/// repaired, and then the operator commands are reverted. Every action is logged as a scenario step, so that the run
+/// can be replayed.
 /// </summary>
 /// <param name="given">The leading faults, which are fixed instead of chosen; null ends the sequence.</param>
 /// <param name="choose">The Coyote choice function: given n, it returns a number from 0 to n - 1.</param>
@@ -86,9 +86,11 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
         if (_next is not null && run.Verdict != Verdict.Failed) return null;
-        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
+        if (_repairs == 0) RecordUnrecoveredServices();
         var downtimes = Wanted.Except(_lost).Select(service => (service, Time: Downtime(service))).ToList();
         var (worst, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
+        var needsCommand = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy");
+        var needWithoutCommand = _lost.Count > 0 ? OperatorNeed.Repair : OperatorNeed.None;
         return new SequenceOutcome
         {
             Seed = seed,
@@ -97,9 +99,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             Broken = [.. Failure.AllOf(run).Select(Broken)],
             Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
             Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
-            Operator = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy") ? OperatorNeed.Command
-                : _lost.Count > 0 ? OperatorNeed.Repair
-                : OperatorNeed.None,
+            Operator = needsCommand ? OperatorNeed.Command : needWithoutCommand,
             DownUntilRepaired = [.. space.Cluster.Running.Where(_lost.Contains).Select(each => each.Id)],
             DowntimeSeconds = JsonText.Seconds(downtime),
             LongestDown = downtime > TimeSpan.Zero ? worst.Id : null,
@@ -122,13 +122,18 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         ? [$"at: {TimeText.Write(_overAt)}, wait: {{until: \"true\"}}"]
         : [];
 
+    private void RecordUnrecoveredServices() => _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
+
+    /// <summary>Returns the total downtime of a service since the first fault.</summary>
     private TimeSpan Downtime(RehearsedService service) => _steps is [var first, ..]
         ? new(_observer.OutagesSince(service, first.At).Sum(each => each.Until - each.From))
         : TimeSpan.Zero;
 
     private void Begin(StepRun run, Action done)
     {
-        (_run, _done, _next) = (run, done, given[0]);
+        _run = run;
+        _done = done;
+        _next = given[0];
         AwaitCalm();
     }
 
@@ -145,19 +150,25 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         if (_struck.Count > 0) Offer($", when {transition}");
     }
 
+    /// <summary>Powers broken machines off again after a fence device has rebooted them.</summary>
     private void KeepOff()
     {
         if (_keptOff.Where(Stage.Facts.HasPower) is { IsEmpty: false } revived)
             Do(new PowerOff(NodeSelector.Of(revived)), $"power-off: {List(revived)}");
     }
 
+    /// <summary>Lets the search choose whether the next fault is injected at this moment.</summary>
+    /// <param name="when">Describes the moment, as a suffix for the fault's title in reports.</param>
     private void Offer(string when)
     {
-        if (_isStriking || _next is not { } fault || !Applies(fault) || Choose(2) == 0) return;
+        if (_isStriking || _next is not { } fault || !Applies(fault)) return;
+        var injectsNow = Choose(2) != 0;
+        if (!injectsNow) return;
         _isStriking = true;
         Stage.After(Tick, () => Strike(fault, when));
     }
 
+    /// <summary>Returns whether the fault has a target now. A lasting fault is not injected twice.</summary>
     private bool Applies(SearchedFault fault) => fault.Applies(Stage.Facts)
         && (fault.Lasting.Count == 0 || !_struck.Exists(each => each.Fault == fault));
 
@@ -182,10 +193,18 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         }
 
         foreach (var text in fault.Passing) Do(space.StepOf(text).Verb, text, space.StepOf(text).For);
-        _next = _struck.Count < given.Length ? given[_struck.Count]
-            : _struck.Count < space.Depth ? space.Faults.ElementAtOrDefault(Choose(space.Faults.Count + 1) - 1)
-            : null;
+        _next = ChooseNextFault();
         Offer(", at the same time");
+    }
+
+    /// <summary>Returns the fault that follows the injected ones; null ends the sequence.</summary>
+    private SearchedFault? ChooseNextFault()
+    {
+        if (_struck.Count < given.Length) return given[_struck.Count];
+        if (_struck.Count >= space.Depth) return null;
+        // Choice 0 gives the index -1, which stands for no further fault.
+        var index = Choose(space.Faults.Count + 1) - 1;
+        return space.Faults.ElementAtOrDefault(index);
     }
 
     private void Do(Verb verb, string text, SpanDistribution? lasts = null)
@@ -194,6 +213,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         Run.Do(verb, lasts, () => _lastChange = Stage.Now);
     }
 
+    /// <summary>Polls the cluster, and calls <see cref="OnCalm"/> whenever it has settled.</summary>
     private void AwaitCalm() => Stage.After(PollInterval, () =>
     {
         _overAt = Stage.Now;
@@ -215,17 +235,32 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
         if (_repairs == 0 && Lacks(ServicesTestbed.ServedDuringFaults)) return false;
         if (now - _lastNewTransition >= waits.Busy) return true;
         if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))) return false;
-        var isPending = !(_repairs > 0 ? ExpectedAfterRepair() : Wanted).All(_observer.IsUp)
-            || space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
+        var expected = _repairs > 0 ? ExpectedAfterRepair() : Wanted;
+        var isPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
-        if (isPending && _repairs > 0 && _steps.TrueForAll(each => each.Undo is null)
-            && Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) == Stage.Cluster.AllNodes) return false;
-        var wait = IsLastingFaultAlone ? waits.Busy
-            : !_observer.Unconfirmed.IsEmpty ? waits.Unfenced
-            : isPending || _observer.MayFenceLater ? waits.Down
-            : waits.Up;
+        if (isPending && IsFullyRepaired()) return false;
+        var wait = RequiredQuietTime(isPending);
         if (_repairs == 0) wait += _struck.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
-        return now >= waits.Start && (now - _lastChange >= wait || now - _lastNewTransition >= wait + waits.Down);
+        var isQuiet = now - _lastChange >= wait;
+        var isOnlyRepeating = now - _lastNewTransition >= wait + waits.Down;
+        return now >= waits.Start && (isQuiet || isOnlyRepeating);
+    }
+
+    private bool HasUnnoticedFailure() =>
+        space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).Unnoticed.IsEmpty);
+
+    private bool IsFullyRepaired() => _repairs > 0 && _steps.TrueForAll(each => each.Undo is null) && AreAllNodesUp();
+
+    private bool AreAllNodesUp() => Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) == Stage.Cluster.AllNodes;
+
+    /// <summary>Returns how long nothing must change before the cluster counts as calm in its current state.</summary>
+    /// <param name="isRecoveryPending">Whether a service is down, or a resource has died unnoticed.</param>
+    private TimeSpan RequiredQuietTime(bool isRecoveryPending)
+    {
+        var waits = space.Waits;
+        if (IsLastingFaultAlone) return waits.Busy;
+        if (!_observer.Unconfirmed.IsEmpty) return waits.Unfenced;
+        return isRecoveryPending || _observer.MayFenceLater ? waits.Down : waits.Up;
     }
 
     private bool Lacks(Promise invariant) => Stage is SimStage stage && stage.Lacks(invariant);
@@ -246,13 +281,13 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
             return true;
         }
 
-        // A repair would hide that the cluster could have recovered without it. So leave the faults, and let invariant
-        // L1 judge.
+        // A repair would hide that the cluster could have recovered without it. So leave the faults, and let the
+        // invariant 'converges' (L1) judge.
         if (_repairs == 0 && !Wanted.All(_observer.IsUp) && Lacks(ResourcesTestbed.Converges)) return false;
-        if (_repairs == 0) _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
+        if (_repairs == 0) RecordUnrecoveredServices();
         if (TryRepair()) return true;
         _needsCommand = !space.Cluster.Running.All(_observer.IsUp);
-        if (_needsCommand) _lost.UnionWith(Wanted.Where(service => !_observer.IsUp(service)));
+        if (_needsCommand) RecordUnrecoveredServices();
         return false;
     }
 
@@ -263,13 +298,14 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] given, F
     private bool TryRepair()
     {
         _keptOff = NodeSet.Empty;
-        var mayStart = _repairs++ < MostRepairs
-            && Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) != Stage.Cluster.AllNodes;
+        var mayStart = _repairs < MostRepairs && !AreAllNodesUp();
+        _repairs++;
         var hasRepaired = TryUndo(commands: false);
         if (mayStart) Stage.After(Tick, StartNodes);
         return hasRepaired || mayStart || TryUndo(commands: true);
     }
 
+    /// <summary>Reverts either the operator commands or the faults, and returns whether any was in force.</summary>
     private bool TryUndo(bool commands)
     {
         var due = _steps.FindAll(each => each.Undo is not null && each.IsCommand == commands);

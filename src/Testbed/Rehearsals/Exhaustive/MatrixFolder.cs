@@ -15,6 +15,7 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
     /// </summary>
     private const int MostEvents = 150;
 
+    /// <summary>Returns the command line that replays the scenario of a cell.</summary>
     public static string Repeat(string folder, string id) =>
         $"{CommandText.Program} sim run {CommandText.Quoted(Path.Combine(folder, $"{id}.yaml"))}";
 
@@ -25,8 +26,9 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
         foreach (var path in Directory.GetFiles(folder).Where(each => OwnFile().IsMatch(Path.GetFileName(each))))
             File.Delete(path);
         var ranked = report.Ranked.ToList();
-        var recorded = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell))
-            .Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
+        // Cells that break an invariant get their full timeline first.
+        var cellsByPriority = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell));
+        var recorded = cellsByPriority.Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
         var rows = ranked.OrderBy(each => report.NumberOf(each.Cell.Second)).ToLookup(each => each.Cell.First);
         using var progress = new ProgressLine(terminal, rows.Count);
         OrderedWork<MatrixFault, int>.Run(
@@ -43,10 +45,14 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
             TextFile.Save(
                 Path.Combine(folder, MatrixPage.FileOfRow(report.NumberOf(first.Name))),
                 page => new MatrixPage(report, page).WriteRow(first, runs, recorded));
-            return 1;
+            return 1; // The number of rows done, for the progress line.
         }
     }
 
+    /// <summary>
+    /// Saves the scenario of a cell's worst run, and its timeline if the cell is in <paramref name="recorded"/>.
+    /// </summary>
+    /// <returns>The key events of the run since the first fault, one line each.</returns>
     private IEnumerable<string> Replay(MatrixCell cell, SequenceOutcome worst, HashSet<string> recorded)
     {
         var id = report.IdOf(cell);
@@ -58,7 +64,8 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
                 Path.Combine(folder, $"{id}.html"),
                 TimelineRun.Make(scenario, worst.Seed, withChanges: false) with { Repeat = Repeat(folder, id) });
         var run = ScenarioRunner.Run(scenario, worst.Seed);
-        var first = run.Deeds.FirstOrDefault(each => each.Step.Index >= scenario.Steps.Count - worst.Steps.Count);
+        var firstFaultIndex = scenario.Steps.Count - worst.Steps.Count;
+        var first = run.Deeds.FirstOrDefault(each => each.Step.Index >= firstFaultIndex);
         var events = run.Story.Where(each => each.Time >= first?.At.Ticks).ToList();
         return events.Take(MostEvents).Select(each => Describe(each, scenario)).Distinct()
             .Concat(events.Count > MostEvents ? [$"and {events.Count - MostEvents} more"] : []);
@@ -68,6 +75,7 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
         $"{Words.Moment(new TimeSpan(change.Time)),11}  "
         + $"{(change.Node is { } node ? $"{scenario.Cluster.NameOf(node)} " : "")}{change.Text}";
 
+    /// <summary>Matches the names of the cell files and row pages that this class writes.</summary>
     [GeneratedRegex(@"\A(faults-\d+-\d+\.(yaml|html)|row-\d+\.html)\z")]
     private static partial Regex OwnFile();
 }

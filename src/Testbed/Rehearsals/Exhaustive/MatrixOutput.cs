@@ -36,7 +36,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
         ? Shard.Parse(text) ?? throw new FormatException($"'{text}' is no shard")
         : Shard.Whole;
 
-    /// <exception cref="FormatException">It is no matrix.</exception>
+    /// <exception cref="FormatException">The JSON is not a fault matrix.</exception>
     public static FaultMatrix Read(JsonElement json)
     {
         try
@@ -51,14 +51,17 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
     }
 
     /// <summary>Describes how the search settings of two shards differ; null if they are the same.</summary>
-    public static string? FindDifference(FaultMatrix first, FaultMatrix other) =>
-        other.Seeds != first.Seeds ? $"seeds {other.Seeds}, and the others {first.Seeds}"
-        : other.Depth != first.Depth ? $"--faults {other.Depth}, and the others {first.Depth}"
-        : other.MaxDowntimeSeconds != first.MaxDowntimeSeconds ? "another --max-downtime than in the other shards"
-        : other.Scenario != first.Scenario ? "another cluster than in the other shards, or other times"
-        : !other.AssumedEqual.SequenceEqual(first.AssumedEqual) || !other.Faults.SequenceEqual(first.Faults)
-            ? "other faults or reductions than in the other shards"
-        : null;
+    public static string? FindDifference(FaultMatrix first, FaultMatrix other)
+    {
+        if (other.Seeds != first.Seeds) return $"seeds {other.Seeds}, and the others {first.Seeds}";
+        if (other.Depth != first.Depth) return $"--faults {other.Depth}, and the others {first.Depth}";
+        if (other.MaxDowntimeSeconds != first.MaxDowntimeSeconds)
+            return "another --max-downtime than in the other shards";
+        if (other.Scenario != first.Scenario) return "another cluster than in the other shards, or other times";
+        if (!other.AssumedEqual.SequenceEqual(first.AssumedEqual) || !other.Faults.SequenceEqual(first.Faults))
+            return "other faults or reductions than in the other shards";
+        return null;
+    }
 
     /// <summary>Merges the shards. Each has every N-th cell, so interleaving them restores the order.</summary>
     public static FaultMatrix Sum(IReadOnlyList<FaultMatrix> shards) => shards[0] with

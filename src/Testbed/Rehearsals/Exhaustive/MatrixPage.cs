@@ -33,9 +33,13 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             <thead><tr><th scope="col">First fault, and then →{string.Concat(heads)}<tbody>
             """);
         foreach (var fault in _matrix.Faults.Where(each => each.CanBeFirst))
-            page.WriteLine($"<tr><th scope=\"row\">{Label(fault)}" + (fault.SameAs is { } twin
+        {
+            var cells = fault.SameAs is { } twin
                 ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(twin)}"
-                : string.Concat(report.Columns.Select(second => Cell(report.CellOf(fault, second), hasRows)))));
+                : string.Concat(report.Columns.Select(second => Cell(report.CellOf(fault, second), hasRows)));
+            page.WriteLine($"<tr><th scope=\"row\">{Label(fault)}" + cells);
+        }
+
         page.WriteLine($"""
             </table></div><p class="note">A cell shows the worst moment of the second fault, and is blank if that has no
             target. {(hasRows ? "It leads to the timeline of that run, and to a scenario that replays it." : "")}</p>

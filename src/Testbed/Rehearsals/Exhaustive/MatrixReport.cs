@@ -17,6 +17,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     private readonly Dictionary<(string, string?), MatrixCell> _cells =
         matrix.Cells.ToDictionary(each => (each.First, each.Second));
 
+    /// <summary>The characters that stand for cells, each with its CSS class and its meaning.</summary>
     public static IReadOnlyList<(string Signs, string Style, string Meaning)> Legend { get; } =
     [
         (".", "none", "no downtime"), ("1-9", "time", "down for up to so many tens of seconds"),
@@ -57,26 +58,39 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         orderby each.Cell.Second is not null
         select (each.Cell, $"{Story(each.Worst)}: {ResultOf(each.Worst)}.");
 
-    public string Verdict =>
-        matrix.Cells.Any(each => each.Safe == false) ? "Some of these faults can destroy data in this cluster."
-        : matrix.Cells.Any(each => each.FailedRuns > 0)
-            ? "No sequence that was tried is unsafe, but in some the cluster does not react as it should."
-        : !matrix.Passed ? $"The downtime exceeds the limit in {Words.Count(OverLimit.Count(), "cell")}."
-        : matrix.ExitCode != ExitCode.Success
-            ? "No sequence that was tried breaks an invariant, but not all have a verdict."
-        : matrix.Shard is not null ? "No sequence of this shard breaks an invariant."
-        : $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant.";
+    public string Verdict
+    {
+        get
+        {
+            if (matrix.Cells.Any(each => each.Safe == false))
+                return "Some of these faults can destroy data in this cluster.";
+            if (matrix.Cells.Any(each => each.FailedRuns > 0))
+                return "No sequence that was tried is unsafe, but in some the cluster does not react as it should.";
+            if (!matrix.Passed) return $"The downtime exceeds the limit in {Words.Count(OverLimit.Count(), "cell")}.";
+            if (matrix.ExitCode != ExitCode.Success)
+                return "No sequence that was tried breaks an invariant, but not all have a verdict.";
+            if (matrix.Shard is not null) return "No sequence of this shard breaks an invariant.";
+            return $"No sequence of up to {Words.Count(matrix.Depth, "fault")} breaks an invariant.";
+        }
+    }
 
     /// <summary>
     /// A warning about single faults after which a service stays down; null if the cluster survives each one. It
     /// accompanies the verdict, because a cluster that never fails over breaks no invariant either.
     /// </summary>
-    public string? Weakness =>
-        matrix.Faults.Where(IsFatalAlone).ToList() is [var first, ..] all && matrix.Shard is null
-            ? $"A service does not return by itself after {Words.Number(all.Count)} of the single faults and commands, "
-                + $"such as: {first.Title}. A rehearsal without --exhaustive gives causes and remedies."
-            : null;
+    public string? Weakness
+    {
+        get
+        {
+            var fatal = matrix.Faults.Where(IsFatalAlone).ToList();
+            if (fatal.Count == 0 || matrix.Shard is not null) return null;
+            var count = Words.Number(fatal.Count);
+            return $"A service does not return by itself after {count} of the single faults and commands, "
+                + $"such as: {fatal[0].Title}. A rehearsal without --exhaustive gives causes and remedies.";
+        }
+    }
 
+    /// <summary>The summary lines: the cells by outcome, the coverage of the search, and the exemptions used.</summary>
     public IEnumerable<string> Totals
     {
         get
@@ -90,9 +104,10 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 + $"{Time(longest)}; {Count("repair")} down until repaired; "
                 + $"{Count("command")} need a command after that";
             var open = matrix.Cells.Count(each => !each.Exhausted);
-            var coverage = matrix.Exhausted ? "exhausted:"
-                : open > 0 ? $"not exhausted: the search ended before {open} of {matrix.Cells.Count} cells;"
+            var whyNotExhausted = open > 0
+                ? $"not exhausted: the search ended before {open} of {matrix.Cells.Count} cells;"
                 : "not exhausted until 'ocf sim merge' has all shards;";
+            var coverage = matrix.Exhausted ? "exhausted:" : whyNotExhausted;
             yield return $"{coverage} {Words.Count(matrix.Runs, "run")}, "
                 + $"{Words.Count(matrix.ChoicePoints, "choice point")}, "
                 + $"in {Words.Span(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
@@ -124,10 +139,13 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     public string IdOf(MatrixCell cell) => $"faults-{NumberOf(cell.First)}-{NumberOf(cell.Second)}";
 
     /// <summary>Explains why a fault has no row of its own; null if it has one.</summary>
-    public string? WhyNoRow(MatrixFault fault) => !fault.CanBeFirst ? "has no target in the calm cluster"
-        : fault.SameAs is { } twin ? $"as row {NumberOf(twin)}"
-        : null;
+    public string? WhyNoRow(MatrixFault fault)
+    {
+        if (!fault.CanBeFirst) return "has no target in the calm cluster";
+        return fault.SameAs is { } twin ? $"as row {NumberOf(twin)}" : null;
+    }
 
+    /// <summary>Returns the character and the CSS class of a cell, as listed in <see cref="Legend"/>.</summary>
     public static (char Sign, string Style) SignOf(MatrixCell? cell) => cell switch
     {
         null or { Exhausted: true, Runs: 0 } => (' ', "absent"),
@@ -152,9 +170,14 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         _ => "no service is down",
     };
 
-    public string ScenarioOf(MatrixCell cell, SequenceOutcome run) => matrix.Scenario.Write(
-        IdOf(cell), $"# {$"{Story(run)}: {ResultOf(run)}.".ReplaceLineEndings(" ")}\n", run.Seed, run.Steps)
-        + DowntimeLimit.Write(matrix.ExceedsLimit(cell) ? TimeSpan.FromSeconds((double)Limit) : null);
+    /// <summary>Returns the scenario file that replays a run of a cell.</summary>
+    public string ScenarioOf(MatrixCell cell, SequenceOutcome run)
+    {
+        var summary = $"{Story(run)}: {ResultOf(run)}.".ReplaceLineEndings(" ");
+        var scenario = matrix.Scenario.Write(IdOf(cell), $"# {summary}\n", run.Seed, run.Steps);
+        TimeSpan? exceededLimit = matrix.ExceedsLimit(cell) ? TimeSpan.FromSeconds((double)Limit) : null;
+        return scenario + DowntimeLimit.Write(exceededLimit);
+    }
 
     public void WriteJson(Stream stream)
     {

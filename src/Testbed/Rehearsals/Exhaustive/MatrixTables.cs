@@ -37,7 +37,8 @@ internal static class MatrixTables
             "undecided" => JUnitResult.Error,
             _ => JUnitResult.Passed,
         };
-        if (cell.Worst is not { } worst || (result == JUnitResult.Error && worst.Undecided is null))
+        var isUnfinished = result == JUnitResult.Error && cell.Worst?.Undecided is null;
+        if (cell.Worst is not { } worst || isUnfinished)
             return new JUnitCase(name, result, outcome, "the search ended before the last sequence of this cell");
         return new JUnitCase(name, result, outcome, MatrixReport.ResultOf(worst), MatrixReport.Story(worst));
     }

@@ -43,11 +43,14 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
     private void WriteTable()
     {
         _output.WriteLine();
+        // Each column is one character wide, so its number is written vertically, one digit per header line.
         for (var place = 0; place < _digits && _matrix.Depth > 1; place++)
         {
             var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_digits)[place]);
-            var head = place < _digits - 1 ? ("", "", "") : ("", "first fault", "alone");
-            _output.WriteLine(Line(head.Item1, head.Item2, head.Item3, string.Concat(digits)));
+            var isLastLine = place == _digits - 1;
+            _output.WriteLine(isLastLine
+                ? Line("", "first fault", "alone", string.Concat(digits))
+                : Line("", "", "", string.Concat(digits)));
         }
 
         foreach (var fault in _matrix.Faults)
@@ -77,8 +80,11 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         var (sign, _) => $"{sign}",
     };
 
-    private string SignOf(MatrixCell? cell) =>
-        MatrixReport.SignOf(cell).Sign is var sign && cell is { FailedRuns: > 0 } ? terminal.Bad($"{sign}") : $"{sign}";
+    private string SignOf(MatrixCell? cell)
+    {
+        var sign = MatrixReport.SignOf(cell).Sign;
+        return cell is { FailedRuns: > 0 } ? terminal.Bad($"{sign}") : $"{sign}";
+    }
 
     private void WriteList(string title, IEnumerable<string> items)
     {

@@ -17,9 +17,17 @@ internal sealed class NodeSymmetry(SearchSpace space)
     /// <summary>
     /// Encodes what a node does in the settled cluster. Adjacent nodes are symmetric only if this is equal too.
     /// </summary>
-    public static string RoleOf(NodeId node, IFacts facts) => $"{facts.ViewOf(node)?.Coordinator == node} "
-        + string.Concat(Enumerable.Range(0, facts.ResourceCount).Select(resource =>
-            facts.PromotedOn(resource).Contains(node) ? 'p' : facts.ActiveOn(resource).Contains(node) ? 'a' : '-'));
+    public static string RoleOf(NodeId node, IFacts facts)
+    {
+        var isCoordinator = facts.ViewOf(node)?.Coordinator == node;
+        return $"{isCoordinator} " + string.Concat(Enumerable.Range(0, facts.ResourceCount).Select(LetterOf));
+
+        char LetterOf(int resource)
+        {
+            if (facts.PromotedOn(resource).Contains(node)) return 'p';
+            return facts.ActiveOn(resource).Contains(node) ? 'a' : '-';
+        }
+    }
 
     /// <summary>Returns an earlier fault whose row mirrors that of <c>fault</c>; null if there is none.</summary>
     /// <param name="roles">The role of each node, for every seed.</param>
@@ -28,8 +36,9 @@ internal sealed class NodeSymmetry(SearchSpace space)
         if (space.IsFull || fault.Removes is not var (kind, node)) return null;
         var before = space.Faults.LastOrDefault(
             each => each.Removes is { } other && other.Kind == kind && other.Node.Index < node.Index);
-        if (before is not { Removes.Node: var neighbour } || !roles[neighbour].SequenceEqual(roles[node])) return null;
-        return AreAlike(neighbour, node) ? FindTwin(before, roles) ?? before : null;
+        if (before is not { Removes.Node: var neighbour }) return null;
+        if (!roles[neighbour].SequenceEqual(roles[node]) || !AreAlike(neighbour, node)) return null;
+        return FindTwin(before, roles) ?? before;
     }
 
     /// <summary>
@@ -40,6 +49,7 @@ internal sealed class NodeSymmetry(SearchSpace space)
     {
         var left = space.Cluster.Cluster.NameOf(one);
         var right = space.Cluster.Cluster.NameOf(other);
+        // Matches either name, unless a letter or digit adjoins it.
         var names = $"(?<![A-Za-z0-9])({Regex.Escape(left)}|{Regex.Escape(right)})(?![A-Za-z0-9])";
         var swapped = Regex.Replace(_cluster, names, found => found.Value == left ? right : left);
         return Sorted(Parse(swapped)) == Sorted(Parse(_cluster));

@@ -40,6 +40,7 @@ internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, Tim
             : new(start, rehearsed.Reaction, down, LongestOf([down, unfenced]), busy);
     }
 
+    /// <summary>Returns the longest of the spans, ignoring those that exceed <see cref="Longest"/>.</summary>
     private static TimeSpan LongestOf(IEnumerable<TimeSpan> spans) =>
         spans.Where(each => each <= Longest).DefaultIfEmpty().Max();
 }
@@ -60,9 +61,13 @@ internal sealed class SearchSpace
         IsFull = isFull;
         Faults = new FaultCatalog(cluster).All();
         Waits = CalmWaits.Of(cluster, isFull);
+        // A run may take the longest wait after each fault, and six more such waits as a margin.
+        var runLimit = TimeSpan.FromMinutes(Math.Ceiling((depth + 6) * Waits.Busy.TotalMinutes));
         Frame = new ScenarioFrame(
-            TimeText.Write(TimeSpan.FromMinutes(Math.Ceiling((depth + 6) * Waits.Busy.TotalMinutes))),
-            cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
+            TimeText.Write(runLimit), cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Given));
+
+        // Parse the steps of all faults once, by appending them to one scenario with placeholder times. Then index them
+        // by their text, and remove them from the scenario again.
         var lasting = Faults.SelectMany(each => each.Lasting);
         var passing = Faults.SelectMany(each => each.Passing);
         var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)

@@ -32,8 +32,18 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
     /// </summary>
     public string? Observe(World world, IFacts facts, Aspect changed)
     {
+        // Every source is read, so that all simultaneous transitions are marked as seen. Only the first is described.
+        var watched = FindWatchedTransition(world, facts);
+        var fencing = FindFencingTransition(world);
+        var agentAction = FindAgentAction(world);
+        var daemonStart = (changed & Aspect.Machines) != 0 ? FindDaemonStart(world, facts) : null;
+        return watched ?? fencing ?? agentAction ?? daemonStart;
+    }
+
+    private string? FindWatchedTransition(World world, IFacts facts)
+    {
         var cluster = world.Configuration;
-        var found = (string?)null;
+        string? found = null;
         foreach (var transition in Watched)
             foreach (var node in world.Transitions.NodesAt(transition))
             {
@@ -42,16 +52,40 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
                     found ??= $"{cluster.NameOf(node)} {Describe(transition, cluster.NamesOf(members))}";
             }
 
-        for (var entries = world.Truth.Fencing.Entries; _fencings < entries.Count; _fencings++)
-            if (entries[_fencings] is var entry && Describe(entry, cluster.NameOf(entry.Target)) is { } text
-                && IsNew(text, entry.By, subject: 0))
-                found ??= $"{cluster.NameOf(entry.By)} {text}";
+        return found;
+    }
+
+    private string? FindFencingTransition(World world)
+    {
+        var cluster = world.Configuration;
+        var entries = world.Truth.Fencing.Entries;
+        string? found = null;
+        for (; _fencings < entries.Count; _fencings++)
+        {
+            var entry = entries[_fencings];
+            if (Describe(entry, cluster.NameOf(entry.Target)) is not { } text) continue;
+            if (IsNew(text, entry.By, subject: 0)) found ??= $"{cluster.NameOf(entry.By)} {text}";
+        }
+
+        return found;
+    }
+
+    private string? FindAgentAction(World world)
+    {
+        var cluster = world.Configuration;
+        string? found = null;
         foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegun)
             if (IsNew(Verb(action), node, resource))
                 found ??= $"{cluster.NameOf(node)} begins to {Verb(action)} {cluster.Resources[resource].Id}";
-        if ((changed & Aspect.Machines) == 0) return found;
+        return found;
+    }
+
+    private string? FindDaemonStart(World world, IFacts facts)
+    {
+        var cluster = world.Configuration;
         var started = cluster.AllNodes.Where(facts.IsUp) - _up;
         _up = cluster.AllNodes.Where(facts.IsUp);
+        string? found = null;
         foreach (var node in started)
             if (IsNew("boot", node, subject: 0))
                 found ??= $"the cluster process of {cluster.NameOf(node)} starts";
@@ -60,10 +94,11 @@ internal sealed class TransitionDetector(bool tellsNodesApart)
 
     private bool IsNew(string kind, NodeId? node, long subject) => _seen.Add((kind, node, subject));
 
-    private static string Describe(Transition transition, string members) =>
-        transition == Transition.View ? $"installs the view of {members}"
-        : transition == Transition.Vote ? "votes on a view"
-        : transition.Meaning;
+    private static string Describe(Transition transition, string members)
+    {
+        if (transition == Transition.View) return $"installs the view of {members}";
+        return transition == Transition.Vote ? "votes on a view" : transition.Meaning;
+    }
 
     private static string? Describe(FencingEntry entry, string target) => entry.Kind switch
     {

@@ -19,6 +19,7 @@ internal sealed class Bans(ClusterConfiguration cluster)
     {
         List<RehearsedService> together = [service];
         var ties = cluster.Colocations.Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null });
+        // The list grows during the loop, until it holds the transitive closure of the mandatory colocations.
         for (var i = 0; i < together.Count; i++)
             foreach (var tie in ties.Where(each => together[i].Has(each.Dependent)))
                 together.AddRange([.. service.Needs.Where(each => IsFollowed(each, tie)).Except(together)]);
@@ -30,18 +31,24 @@ internal sealed class Bans(ClusterConfiguration cluster)
             other.Has(tie.Primary) && (!other.NeedsPrimary || tie.PrimaryRole == Role.Promoted);
     }
 
-    /// <summary>The nodes to which an <c>avoid</c> or a location gives that score or less.</summary>
-    public NodeSet Avoided(RehearsedService service, int score = -1) => cluster.AllNodes.Where(node =>
-        service.Groups.All(group => group.Scores[node.Index] <= score
-            || LocationsOf(group).Any(each => ScoreOf(each) <= score && NodesOf(each).Contains(node))));
+    /// <summary>
+    /// Returns the nodes to which an <c>avoid</c> or a location constraint gives at most the given score, for every
+    /// replica of the service.
+    /// </summary>
+    public NodeSet Avoided(RehearsedService service, int score = -1)
+    {
+        return cluster.AllNodes.Where(node => service.Groups.All(group => IsAvoided(group, node)));
+
+        bool IsAvoided(ResourceGroup group, NodeId node) =>
+            group.Scores[node.Index] <= score
+            || LocationsOf(group).Any(each => ScoreOf(each) <= score && NodesOf(each).Contains(node));
+    }
 
     /// <summary>
     /// Returns the nodes that are excluded because the cluster is opt-in (not symmetric) and no location admits them.
     /// </summary>
     public NodeSet NotAdmitted(RehearsedService service) => cluster.AllNodes.Where(node =>
-        !cluster.Properties.SymmetricCluster && service.Groups.All(group => group.Scores[node.Index] <= 0
-            && !LocationsOf(group).Any(each => ScoreOf(each) >= 0
-                && (NodesOf(each).Contains(node) || !each.Rules.All(FixedFacts.Decide)))));
+        !cluster.Properties.SymmetricCluster && service.Groups.All(group => !MayAdmit(group, node)));
 
     /// <summary>Returns the configuration without the constraints that keep the service off the given nodes.</summary>
     public ClusterConfiguration Lift(RehearsedService service, NodeSet nodes)
@@ -51,6 +58,9 @@ internal sealed class Bans(ClusterConfiguration cluster)
         return Raise(service, nodes, least: 0) with { Locations = [.. cluster.Locations.Except(lifted)] };
     }
 
+    /// <summary>
+    /// Returns the configuration in which the service's score on the given nodes is at least <paramref name="least"/>.
+    /// </summary>
     public ClusterConfiguration Raise(RehearsedService service, NodeSet nodes, int least)
     {
         var indices = nodes.Select(node => (int)node.Index);
@@ -59,6 +69,14 @@ internal sealed class Bans(ClusterConfiguration cluster)
             Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(least, score) : score)],
         });
     }
+
+    /// <summary>
+    /// Returns whether a score or a location may admit the group to the node. A rule on changing values may admit any.
+    /// </summary>
+    private bool MayAdmit(ResourceGroup group, NodeId node) =>
+        group.Scores[node.Index] > 0
+        || LocationsOf(group).Any(each =>
+            ScoreOf(each) >= 0 && (NodesOf(each).Contains(node) || !each.Rules.All(FixedFacts.Decide)));
 
     private static int ScoreOf(LocationConstraint location) =>
         location.Rules is [var rule] ? rule.Score : location.Score;

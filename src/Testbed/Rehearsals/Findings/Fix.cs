@@ -40,8 +40,10 @@ internal abstract record Fix
 
     public sealed record DeviceTimeout(string Device, TimeSpan Time) : Fix;
 
+    /// <summary>Gives a resource a monitor with the default interval.</summary>
     public sealed record Monitor(string Resource) : Fix;
 
+    /// <summary>Sets <c>on-fail</c> for an action of a resource.</summary>
     public sealed record Response(string Resource, string Action, OnFail OnFail) : Fix;
 
     public sealed record FailureTimeout(string Resource) : Fix;

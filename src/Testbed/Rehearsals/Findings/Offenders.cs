@@ -14,6 +14,10 @@ internal sealed class Offenders
 
     public RunOptions Watch(RunOptions options) => options with { Observer = options.Observer + Observe };
 
+    /// <summary>
+    /// Returns whether the service is involved in a violated invariant. A lost write is blamed on every service that
+    /// has local data.
+    /// </summary>
     public bool Blames(RehearsedService service, Promise broken) => broken == ServicesTestbed.NoLostWrite
         ? service.Members.Any(member => member.HasLocalData)
         : service.Members.Concat(service.Addresses).Any(member => _offences.Contains((broken.Id, member.Index)));
@@ -22,7 +26,8 @@ internal sealed class Offenders
 
     private void Observe(World world, Aspect changed)
     {
-        var (exclusive, fenceFirst) = _checkers ??= CheckersOf(new WorldFacts(world, _ => false));
+        _checkers ??= CheckersOf(new WorldFacts(world, _ => false));
+        var (exclusive, fenceFirst) = _checkers.Value;
         foreach (var resource in world.Truth.Touched)
         {
             Check(ResourcesTestbed.Exclusive, exclusive.Check, resource);

@@ -31,11 +31,7 @@ internal sealed class PacemakerOrigin
             XElement.Parse(cib.Xml, LoadOptions.SetLineInfo),
             corosync is var (path, text) ? new CorosyncFile(path, text) : null, new NoAgents());
         _byLine = Files.Whole.Descendants().ToLookup(each => cib.LineOf(((IXmlLineInfo)each).LineNumber));
-        // XML does not say which tool wrote it. These agents and ids come with SUSE's clusters and with crmsh's own
-        // setup.
-        UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Whole.Descendants().Any(
-            each => IdOf(each) is "rsc-options" or "op-options" || Text(each, "provider") == "suse"
-                || Text(each, "type").StartsWith("external/", StringComparison.Ordinal)));
+        UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Whole.Descendants().Any(SuggestsCrm));
     }
 
     public ClusterFiles Files { get; }
@@ -67,6 +63,7 @@ internal sealed class PacemakerOrigin
 
     public string Option(string name) => Files.Option(name) is { } pair ? Text(pair, "value") : "";
 
+    /// <summary>Returns the name that a node has in the Pacemaker cluster.</summary>
     public string NameOf(NodeId node) => Imported.Names.Where(each => each.Value == Cluster.NameOf(node))
         .Select(each => each.Key).FirstOrDefault(Cluster.NameOf(node));
 
@@ -74,15 +71,21 @@ internal sealed class PacemakerOrigin
     /// Returns the CIB primitive of an Ocf resource; null if the import invented the resource, such as the container of
     /// a bundle.
     /// </summary>
-    public XElement? PrimitiveOf(string id) => Files.Find(id) is { Name.LocalName: "primitive" } same ? same
-        : Files.Primitives.FirstOrDefault(each => PlainName.Of(IdOf(each)) == id)
+    public XElement? PrimitiveOf(string id)
+    {
+        if (Files.Find(id) is { Name.LocalName: "primitive" } same) return same;
+        return Files.Primitives.FirstOrDefault(each => PlainName.Of(IdOf(each)) == id)
             ?? Files.Primitives.FirstOrDefault(each => Imported.Names.GetValueOrDefault(IdOf(each)) == id);
+    }
 
     /// <summary>The outermost resource of a service, and all resources in it.</summary>
-    public XElement[] PartsOf(string service) =>
-        (Files.Find(service) ?? Files.Resources.FirstOrDefault(
-            each => Imported.Names.GetValueOrDefault(IdOf(each)) == service))
-        ?.AncestorsAndSelf().LastOrDefault(IsResource)?.DescendantsAndSelf().Where(IsResource).ToArray() ?? [];
+    public XElement[] PartsOf(string service)
+    {
+        var element = Files.Find(service)
+            ?? Files.Resources.FirstOrDefault(each => Imported.Names.GetValueOrDefault(IdOf(each)) == service);
+        var outermost = element?.AncestorsAndSelf().LastOrDefault(IsResource);
+        return outermost?.DescendantsAndSelf().Where(IsResource).ToArray() ?? [];
+    }
 
     /// <summary>The locations that keep a service off some nodes by their names.</summary>
     public IEnumerable<(LocationConstraint Ban, NodeSet Nodes)> BansOf(string service)
@@ -95,23 +98,32 @@ internal sealed class PacemakerOrigin
                select (location, nodes);
     }
 
+    /// <summary>Returns whether a ban is left over from a manual move, as the prefix of its id shows.</summary>
     public static bool IsLeftover(LocationConstraint ban) => ban.Id.StartsWith("cli-ban-", StringComparison.Ordinal);
 
-    /// <summary>The nodes from which nothing but a move that was never cleared bans the service.</summary>
+    /// <summary>Returns the nodes on which all bans of the service are left over from manual moves.</summary>
     public NodeSet LeftoverBans(string service)
     {
         var bans = BansOf(service).ToList();
-        return Cluster.AllNodes.Where(node => bans.FindAll(each => each.Nodes.Contains(node)) is [_, ..] own
-            && own.TrueForAll(each => IsLeftover(each.Ban)));
+        return Cluster.AllNodes.Where(node =>
+        {
+            var bansOnNode = bans.FindAll(each => each.Nodes.Contains(node));
+            return bansOnNode.Count > 0 && bansOnNode.TrueForAll(each => IsLeftover(each.Ban));
+        });
     }
 
     /// <summary>
     /// Returns the import's first remark with the given impact on a line that has a matching element.
     /// </summary>
-    public ImportRemark? Change(ImportImpact impact, Func<XElement, bool> concerns) => Imported.Remarks.FirstOrDefault(
-        each => each.Impact == impact && !each.IsInherited && each.File == _cib.Path && _byLine[each.Line].Any(concerns)
-            // A hidden password gets a remark, and changes nothing in a simulation.
-            && !_byLine[each.Line].Any(pair => Text(pair, "value") is "******" or "lrm://"));
+    public ImportRemark? Change(ImportImpact impact, Func<XElement, bool> concerns)
+    {
+        return Imported.Remarks.FirstOrDefault(each =>
+            each.Impact == impact && !each.IsInherited && each.File == _cib.Path
+            && _byLine[each.Line].Any(concerns) && !_byLine[each.Line].Any(IsHiddenPassword));
+
+        // A hidden password gets a remark, and changes nothing in a simulation.
+        static bool IsHiddenPassword(XElement pair) => Text(pair, "value") is "******" or "lrm://";
+    }
 
     /// <summary>
     /// Returns the import's first remark that affects the placement of these services, or of a constraint that names
@@ -120,10 +132,15 @@ internal sealed class PacemakerOrigin
     public ImportRemark? ChangeOf(IEnumerable<RehearsedService> services)
     {
         var ids = services.SelectMany(each => PartsOf(each.Id)).Select(IdOf).ToHashSet();
-        return Change(ImportImpact.Placement, element => element.AncestorsAndSelf().Any(each =>
-            each.Name.LocalName is "crm_config" or "rsc_defaults" or "op_defaults" || ids.Contains(IdOf(each))
-            || (each.Parent?.Name == "constraints"
-                && References(each).SelectMany(name => Files.ResourcesOf(name.Value)).Any(ids.Contains))));
+        return Change(ImportImpact.Placement, element => element.AncestorsAndSelf().Any(AffectsServices));
+
+        bool AffectsServices(XElement part)
+        {
+            var isClusterWide = part.Name.LocalName is "crm_config" or "rsc_defaults" or "op_defaults";
+            if (isClusterWide || ids.Contains(IdOf(part))) return true;
+            return part.Parent?.Name == "constraints"
+                && References(part).SelectMany(name => Files.ResourcesOf(name.Value)).Any(ids.Contains);
+        }
     }
 
     /// <summary>Returns the recurring monitor operations of a primitive, for all roles.</summary>
@@ -135,16 +152,33 @@ internal sealed class PacemakerOrigin
     /// a promoted instance.
     /// </summary>
     public IEnumerable<XElement> ServingMonitorsOf(XElement primitive) => MonitorsOf(primitive).Where(each =>
-        CibValue.RoleOf(Text(each, "role")) is var role and not Role.Stopped
-        && role == Role.Promoted == IsPromotable(primitive));
+    {
+        var role = CibValue.RoleOf(Text(each, "role"));
+        var watchesPromoted = role == Role.Promoted;
+        return role != Role.Stopped && watchesPromoted == IsPromotable(primitive);
+    });
 
     public bool IsPromotable(XElement primitive) => CloneOf(primitive) is { } clone
         && (clone.Name == "master" || Written.IsTrue(Files.Meta(clone, "promotable") ?? ""));
 
+    /// <summary>
+    /// Returns whether an element suggests that the administrator uses crmsh. XML does not say which tool wrote it, but
+    /// these agents and ids come with SUSE's clusters and with crmsh's own setup.
+    /// </summary>
+    private static bool SuggestsCrm(XElement element) =>
+        IdOf(element) is "rsc-options" or "op-options"
+        || Text(element, "provider") == "suse"
+        || Text(element, "type").StartsWith("external/", StringComparison.Ordinal);
+
     private bool IsResource(XElement element) => Files.Find(IdOf(element)) == element;
 
-    private bool Bans(LocationConstraint location, NodeId node) => location.Rules.Count == 0
-        ? location.Score < 0 && string.Equals(location.Node, NameOf(node), StringComparison.OrdinalIgnoreCase)
-        : location.Rules.Any(rule => rule.Score < 0 && FixedFacts.Decide(rule) && FixedFacts.Fit(
-            location with { Rules = [rule] }, Cluster.Nodes[node.Index] with { Name = NameOf(node) }));
+    private bool Bans(LocationConstraint location, NodeId node)
+    {
+        if (location.Rules.Count == 0)
+            return location.Score < 0 && string.Equals(location.Node, NameOf(node), StringComparison.OrdinalIgnoreCase);
+        return location.Rules.Any(rule => rule.Score < 0 && FixedFacts.Decide(rule) && MatchesNode(rule));
+
+        bool MatchesNode(Rule rule) =>
+            FixedFacts.Fit(location with { Rules = [rule] }, Cluster.Nodes[node.Index] with { Name = NameOf(node) });
+    }
 }

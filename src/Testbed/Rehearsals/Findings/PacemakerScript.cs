@@ -21,13 +21,13 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     /// <summary>
     /// Adds a command or a comment. Each interpolated value is a word or a list of words, and is quoted for the shell.
     /// </summary>
-    public void Add(FormattableString line) => _lines.Add(string.Format(
-        null, line.Format,
-        [
-            .. from hole in line.GetArguments()
-               select string.Join(' ', (hole as IEnumerable<string> ?? [$"{hole}"]).Select(Quote)),
-        ]).TrimEnd());
+    public void Add(FormattableString line)
+    {
+        object?[] arguments = [.. line.GetArguments().Select(QuoteWords)];
+        _lines.Add(string.Format(null, line.Format, arguments).TrimEnd());
+    }
 
+    /// <summary>Adds whichever of two equivalent commands belongs to the administrator's tool.</summary>
     public void Add(FormattableString pcs, FormattableString crm) => Add(origin.UsesCrm ? crm : pcs);
 
     /// <summary>
@@ -72,10 +72,9 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         var id = IdOf(primitive);
         var time = Seconds(interval);
         // Pacemaker before 2.1 knows only the old name of the role, and pcs 0.12 only the new one.
-        var role = origin.Files.Whole.Descendants().Any(each =>
-            each.Name == "master" || each.Attributes().Any(it => it.Value is "Master" or "Slave"))
-            ? "Master"
-            : "Promoted";
+        var usesOldRoleNames = origin.Files.Whole.Descendants().Any(each =>
+            each.Name == "master" || each.Attributes().Any(it => it.Value is "Master" or "Slave"));
+        var role = usesOldRoleNames ? "Master" : "Promoted";
         if (origin.IsPromotable(primitive))
             Add(
                 $"pcs resource op add {id} monitor interval={time} role={role}",
@@ -93,9 +92,10 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         var id = IdOf(primitive);
         var action = Text(operation, "name");
         var same = primitive.Elements("operations").Elements().Where(each => Text(each, "name") == action).ToList();
-        // pcs resets what is not repeated, and updates only the first operation of a name.
-        var settings = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value))
-            .Concat(operation.Descendants("nvpair").Select(it => (Name: Text(it, "name"), Value: Text(it, "value"))))
+        var attributes = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value));
+        var pairs = operation.Descendants("nvpair").Select(it => (Name: Text(it, "name"), Value: Text(it, "value")));
+        // pcs resets every setting that the command does not repeat, and updates only the first operation of a name.
+        var settings = attributes.Concat(pairs)
             .Where(each => each.Name is not ("id" or "name") && each.Name != name)
             .Select(each => $"{each.Name}={Shown(each.Name, each.Value)}").Prepend($"{name}={value}");
         var isOwn = same.Contains(operation);
@@ -104,9 +104,8 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
             // The path of 'set' cannot escape a dot, and selects one of several operations only if it has crmsh's own
             // id.
             var path = same.Count > 1 ? $"{id}.{action}.{Text(operation, "interval")}" : $"{id}.{action}";
-            if (isOwn && !id.Contains('.')
-                && (same.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-')))
-                Add($"crm configure set {path}.{name} {value}");
+            var isSelectable = same.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
+            if (isOwn && !id.Contains('.') && isSelectable) Add($"crm configure set {path}.{name} {value}");
             else Add($"crm configure edit {id}  # and write: op {action} {settings}");
         }
         else if (isOwn && same.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
@@ -126,11 +125,17 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     private static string Shown(string name, string value) =>
         Secrets.IsSecret(name, value) ? $"YOUR_{name.ToUpperInvariant()}" : value;
 
+    private string QuoteWords(object? argument)
+    {
+        var words = argument as IEnumerable<string> ?? [$"{argument}"];
+        return string.Join(' ', words.Select(Quote));
+    }
+
+    /// <summary>Quotes a word for the shell. An unsafe word also suppresses all <see cref="Lines"/>.</summary>
     private string Quote(string word)
     {
         _isRefused |= word.StartsWith('-') || word.Any(char.IsControl);
-        return word != "" && word.All(each => char.IsAsciiLetterOrDigit(each) || "_-.,:/=%@+".Contains(each))
-            ? word
-            : $"'{word.Replace("'", @"'\''")}'";
+        var isPlain = word != "" && word.All(each => char.IsAsciiLetterOrDigit(each) || "_-.,:/=%@+".Contains(each));
+        return isPlain ? word : $"'{word.Replace("'", @"'\''")}'";
     }
 }

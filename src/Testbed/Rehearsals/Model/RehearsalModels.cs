@@ -66,6 +66,7 @@ internal sealed class RehearsalModels
                 _sources[device.Agent] = new(device.Agent, TimeBasis.Guessed, $"wait {Words.Exact(device.Timeout)}");
         if (known.LacksLead && PairLead.Of(cluster) > TimeSpan.Zero)
         {
+            // Equal, negligible delays replace the head start of one node.
             TimeSpan[] equal = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
             timed = timed with { Fencing = [.. timed.Fencing.Select(device => device with { Delays = equal })] };
         }
@@ -76,7 +77,7 @@ internal sealed class RehearsalModels
     /// <summary>The parts <c>cluster</c> and <c>agents</c> of a scenario.</summary>
     public string Text { get; }
 
-    /// <param name="agents">As <see cref="Text"/> names them.</param>
+    /// <param name="agents">The names of agents, as they appear in <see cref="Text"/>.</param>
     public IEnumerable<TimeSource> SourcesOf(IEnumerable<string> agents) =>
         agents.Select(agent => _sources.GetValueOrDefault(agent)).OfType<TimeSource>().Distinct();
 
@@ -86,9 +87,8 @@ internal sealed class RehearsalModels
     /// </summary>
     private Resource Time(Resource resource)
     {
-        var (model, basis) = Find(_known.Agents.All, resource.Agent) is { } own ? (own, TimeBasis.Measured)
-            : Find(AgentModels.Measured.All, resource.Agent) is { } lab ? (lab, TimeBasis.Lab)
-            : (Guess(resource), TimeBasis.Guessed);
+        var (model, basis) = SelectAgentModel(resource);
+        // The durations that the CIB has recorded replace all but those that the administrator has measured.
         var history = _known.History.Where(each => each.Resource == resource.Id && basis != TimeBasis.Measured)
             .ToLookup(each => each.Action, each => each.Took);
         model = model with
@@ -118,15 +118,37 @@ internal sealed class RehearsalModels
             history.Contains(action) ? SpanDistribution.Uniform(history[action].Min(), history[action].Max()) : null;
     }
 
+    private (AgentModel Model, TimeBasis Basis) SelectAgentModel(Resource resource)
+    {
+        if (Find(_known.Agents.All, resource.Agent) is { } own) return (own, TimeBasis.Measured);
+        if (Find(AgentModels.Measured.All, resource.Agent) is { } lab) return (lab, TimeBasis.Lab);
+        return (Guess(resource), TimeBasis.Guessed);
+    }
+
     private void Time(FencingDevice device)
     {
-        var seconds = !_guesses ? 2 : device.IsCloud() ? 90 : device.IsManager() || device.IsBoard() ? 10 : 2;
-        var left = device.Timeout - device.AgentDelay;
-        var (model, basis) = Find(_known.Devices.All, device.Agent) is { } own ? (own, TimeBasis.Measured)
-            : Find(DeviceModels.Measured.All, device.Agent) is { } lab ? (lab, TimeBasis.Lab)
-            : (new DeviceModel(UpTo(seconds, left > TimeSpan.Zero ? left : device.Timeout)), TimeBasis.Guessed);
+        var (model, basis) = SelectDeviceModel(device);
         _devices.Set(device.Agent, model);
         _sources[device.Agent] = new TimeSource(device.Agent, basis, $"off {Describe(model.OffTakes)}");
+    }
+
+    private (DeviceModel Model, TimeBasis Basis) SelectDeviceModel(FencingDevice device)
+    {
+        if (Find(_known.Devices.All, device.Agent) is { } own) return (own, TimeBasis.Measured);
+        if (Find(DeviceModels.Measured.All, device.Agent) is { } lab) return (lab, TimeBasis.Lab);
+        var left = device.Timeout - device.AgentDelay;
+        var duration = UpTo(GuessPowerOffSeconds(device), left > TimeSpan.Zero ? left : device.Timeout);
+        return (new DeviceModel(duration), TimeBasis.Guessed);
+    }
+
+    private int GuessPowerOffSeconds(FencingDevice device)
+    {
+        const int CloudSeconds = 90;
+        const int ManagedSeconds = 10;
+        const int DefaultSeconds = 2;
+        if (!_guesses) return DefaultSeconds;
+        if (device.IsCloud()) return CloudSeconds;
+        return device.IsManager() || device.IsBoard() ? ManagedSeconds : DefaultSeconds;
     }
 
     private AgentModel Guess(Resource resource) =>
@@ -154,6 +176,7 @@ internal sealed class RehearsalModels
 
     private static string Word(AgentAction action) => action.ToString().ToLowerInvariant();
 
+    /// <summary>Formats a duration, or a range such as "5 to 15 s", whose lower end has no unit.</summary>
     private static string Describe(SpanDistribution span) =>
         span.Kind == DistributionKind.Uniform && span.First != span.Second
             ? $"{Words.Exact(span.First)[..^2]} to {Words.Exact(span.Second)}"

@@ -8,8 +8,8 @@ namespace Ocf.Cli;
 /// A fault that a rehearsal injects into a service, its node or the whole cluster. <c>For</c> lists those that apply to
 /// a cluster.
 /// </summary>
-/// <param name="Name">For file names and programs.</param>
-/// <param name="Title">What happens, in the table of the report.</param>
+/// <param name="Name">The machine-readable name, which is also used in file names.</param>
+/// <param name="Title">The description in the table of the report.</param>
 /// <param name="Verb">
 /// The scenario step that causes the fault. <see cref="Home"/> is a placeholder for the service's node, and
 /// <see cref="Part"/> for the affected member resource.
@@ -24,7 +24,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// </summary>
     public const int MostDevices = 8;
 
-    /// <summary>With more services than that, independent ones fail in the same run.</summary>
+    /// <summary>The most services that get runs of their own. With more, independent ones fail together.</summary>
     public const int MostSingleServices = 12;
 
     /// <summary>Steps that run before the fault, and have no effect until it happens.</summary>
@@ -39,7 +39,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// <summary>The nodes that the fault can affect.</summary>
     public NodeSet Nodes { get; private init; } = new(ulong.MaxValue);
 
-    /// <summary>The downtime includes a boot, whose time is never measured.</summary>
+    /// <summary>Whether the downtime includes a boot, whose duration is never measured.</summary>
     public bool AwaitsBoot { get; private init; }
 
     public bool IsDeath => Name == "death";
@@ -62,7 +62,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     {
         var power = PowerLoss("power", "its node loses power", Home, cluster);
         yield return power;
-        if (Break(cluster.Fencing.Where(each => each.IsKdump), "slow, takes: 10s..20s") is [_, ..] dumps)
+        var dumps = Break(cluster.Fencing.Where(each => each.IsKdump), "slow, takes: 10s..20s");
+        if (dumps.Length > 0)
             yield return power with
             {
                 Name = "panic", Title = "its kernel panics, and kdump reports that", Before = dumps, AwaitsBoot = true,
@@ -73,7 +74,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
         {
             Before = Break(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {Home}"),
         };
-        if (new RuleAttributes(cluster).PlacedByConnectivity().ToList() is [_, ..] placed)
+        var placed = new RuleAttributes(cluster).PlacedByConnectivity().ToList();
+        if (placed.Count > 0)
             yield return new("route", "its node loses the route to its clients", $"lose-route: {Home}")
             {
                 Concerns = service => service.Needs.Any(
@@ -106,24 +108,35 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// Returns the steps that begin every scenario. They make management boards lose power with their nodes, and give
     /// the tickets to this site only.
     /// </summary>
-    public static string InitialSteps(ClusterConfiguration cluster) => string.Concat(
-        from verb in Break(cluster.Fencing.Where(DeviceKinds.IsBoard), "board-dead")
-        select $"  - {{at: 1s, {verb}}}\n") + string.Concat(
-        from ticket in cluster.Tickets.Select(each => each.Ticket).Distinct()
-        select $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n")
-        + (cluster.ArbitratedTickets.Count > 0 ? "  - {at: 11s, other-site: crash}\n" : "");
+    public static string InitialSteps(ClusterConfiguration cluster)
+    {
+        var boardSteps = Break(cluster.Fencing.Where(DeviceKinds.IsBoard), "board-dead")
+            .Select(verb => $"  - {{at: 1s, {verb}}}\n");
+        var grantSteps = cluster.Tickets.Select(each => each.Ticket).Distinct()
+            .Select(ticket => $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n");
+        var otherSiteStep = cluster.ArbitratedTickets.Count > 0 ? "  - {at: 11s, other-site: crash}\n" : "";
+        return string.Concat(boardSteps) + string.Concat(grantSteps) + otherSiteStep;
+    }
 
     /// <summary>
     /// Groups the services into batches that one run can measure together. A service that depends on another has more
     /// dependencies than it, so services with equally many are independent. A service with a special <c>on-fail</c>
     /// runs alone, because that may affect the whole node.
     /// </summary>
-    public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services) =>
-        from service in services.Where(Concerns)
-        let isAlone = services.Count <= MostSingleServices
-            || TargetsIn(service).First().OnFail != FailurePolicy.Default
-        group service by Name is not ("death" or "stop") ? 0 : isAlone ? -service.Index : service.Needs.Count into same
-        select same.ToArray();
+    public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services)
+    {
+        return services.Where(Concerns).GroupBy(BatchKeyOf).Select(batch => batch.ToArray());
+
+        int BatchKeyOf(RehearsedService service)
+        {
+            var isAlone = services.Count <= MostSingleServices
+                || TargetsIn(service).First().OnFail != FailurePolicy.Default;
+            // Only these two faults hit a single service. For any other, one run measures all services.
+            if (Name is not ("death" or "stop")) return 0;
+            // The negated index is a key that no other service has, because each count is at least 1.
+            return isAlone ? -service.Index : service.Needs.Count;
+        }
+    }
 
     private static IEnumerable<RehearsedFault> OfSharedParts(ClusterConfiguration cluster)
     {
@@ -173,10 +186,21 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
                 : [],
         };
 
-    private static long Cuts(ClusterConfiguration cluster) => 1 + (long)(3 * cluster.Timing.Token.TotalSeconds
-        + cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level => level.Timeout.TotalSeconds + 60))
-            .Max()) / 4;
+    /// <summary>
+    /// Returns how many power cuts, one every 4 s, outlast the fencing: three tokens, and for each fencing level its
+    /// timeout and a minute.
+    /// </summary>
+    private static long Cuts(ClusterConfiguration cluster)
+    {
+        const int SecondsBetweenCuts = 4;
+        var longestFencingSeconds = cluster.AllNodes
+            .Select(node => cluster.LevelsOf(node).Sum(level => level.Timeout.TotalSeconds + 60))
+            .Max();
+        var totalSeconds = (long)(3 * cluster.Timing.Token.TotalSeconds + longestFencingSeconds);
+        return 1 + totalSeconds / SecondsBetweenCuts;
+    }
 
+    /// <summary>Returns the steps that make the fence devices fail in the given way.</summary>
     public static string[] Break(IEnumerable<FencingDevice> devices, string how) =>
         [.. devices.Select(device => $"fail-device: {{device: {device.Id}, how: {how}}}")];
 

@@ -6,18 +6,19 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>A service as the target of a rehearsal's faults. Each service has one table in the report.</summary>
-/// <param name="index">Its place among the services.</param>
+/// <param name="index">The position in the list of the cluster's services.</param>
 internal sealed class RehearsedService(int index, ClientService service)
 {
     public int Index => index;
 
+    /// <summary>The resource group of each replica.</summary>
     public IReadOnlyList<ResourceGroup> Groups { get; } = [.. service.Replicas.Select(each => each.Own.Group)];
 
     public string Id => service.Id;
 
     public IEnumerable<Resource> Members => Groups.SelectMany(group => group.Members.Take(group.StartedMembers));
 
-    /// <summary>The addresses that are placed with it, and are no members of it.</summary>
+    /// <summary>The address resources that are placed with the service without being its members.</summary>
     public IEnumerable<Resource> Addresses => service.Addresses.SelectMany(address => address.Members);
 
     /// <summary>The last enabled member of each replica.</summary>
@@ -34,7 +35,7 @@ internal sealed class RehearsedService(int index, ClientService service)
 
     public bool IsReplicated => Groups.Count > 1 || First.CloneOptions is { Max: > 1 };
 
-    /// <summary>The service itself, and all that it is placed with or ordered after.</summary>
+    /// <summary>The service itself, and all that it is directly or indirectly placed with or ordered after.</summary>
     public IReadOnlyList<RehearsedService> Needs { get; private set; } = [];
 
     /// <inheritdoc cref="ClientService.UsesDlm"/>
@@ -55,23 +56,30 @@ internal sealed class RehearsedService(int index, ClientService service)
     {
         var services = ServiceCatalog.Of(cluster).All.Select((each, i) => new RehearsedService(i, each)).ToList();
         var byId = services.ToDictionary(service => service.Id);
-        var needs = cluster.Colocations.Where(each => each.Score > 0).Select(each => (each.Dependent, each.Primary))
-            .Concat(from order in cluster.Orders
-                    where order.Kind == OrderKind.Mandatory
-                    from first in order.Firsts
-                    select (Dependent: order.Then, Primary: first))
-            .ToLookup(each => Find(each.Dependent), each => Find(each.Primary));
+        var colocated = cluster.Colocations.Where(each => each.Score > 0)
+            .Select(each => (each.Dependent, each.Primary));
+        var ordered =
+            from order in cluster.Orders
+            where order.Kind == OrderKind.Mandatory
+            from first in order.Firsts
+            select (Dependent: order.Then, Primary: first);
+        var needs = colocated.Concat(ordered).ToLookup(each => Find(each.Dependent), each => Find(each.Primary));
         foreach (var service in services)
         {
+            // The list grows during the loop, until it holds the transitive closure of the dependencies.
             List<RehearsedService> all = [service];
-            for (var i = 0; i < all.Count; i++) all.AddRange([.. needs[all[i]].OfType<RehearsedService>().Except(all)]);
+            for (var i = 0; i < all.Count; i++)
+                all.AddRange([.. needs[all[i]].OfType<RehearsedService>().Except(all)]);
             service.Needs = all;
         }
 
         return services;
 
-        RehearsedService? Find(string id) => byId.GetValueOrDefault(
-            cluster.FindGroupWith(id) is >= 0 and var group ? ClientService.IdOf(cluster.Groups[group]) : id);
+        RehearsedService? Find(string id)
+        {
+            var groupIndex = cluster.FindGroupWith(id);
+            return byId.GetValueOrDefault(groupIndex >= 0 ? ClientService.IdOf(cluster.Groups[groupIndex]) : id);
+        }
     }
 
     /// <summary>
@@ -90,11 +98,15 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// <summary>The shortest interval that watches the resource in its serving role; zero for none.</summary>
     public TimeSpan MonitorOf(Resource member) => MonitorOf(member, NeedsPrimary);
 
-    private static TimeSpan MonitorOf(Resource member, bool needsPrimary) => member.Watch.Monitors
-        .Where(each => each.Role == MonitorRole.Started
-            || each.Role == (needsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted))
-        .Select(each => each.Interval).Append(member.Monitor).Where(each => each > TimeSpan.Zero)
-        .DefaultIfEmpty().Min();
+    private static TimeSpan MonitorOf(Resource member, bool needsPrimary)
+    {
+        var servingRole = needsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted;
+        var intervals = member.Watch.Monitors
+            .Where(each => each.Role == MonitorRole.Started || each.Role == servingRole)
+            .Select(each => each.Interval)
+            .Append(member.Monitor);
+        return intervals.Where(each => each > TimeSpan.Zero).DefaultIfEmpty().Min();
+    }
 
     /// <summary>
     /// Returns the index of the member whose death takes longest to notice. In a tie, it is the last such member.
@@ -103,9 +115,10 @@ internal sealed class RehearsedService(int index, ClientService service)
     {
         return Enumerable.Range(0, group.StartedMembers).Reverse().MaxBy(index => TimeToNotice(group.Members[index]));
 
-        TimeSpan TimeToNotice(Resource member) =>
-            member.IsWatched ? MonitorOf(member, needsPrimary) * member.Watch.Failures
-            : IsHelper(member) ? TimeSpan.Zero
-            : TimeSpan.MaxValue;
+        TimeSpan TimeToNotice(Resource member)
+        {
+            if (member.IsWatched) return MonitorOf(member, needsPrimary) * member.Watch.Failures;
+            return IsHelper(member) ? TimeSpan.Zero : TimeSpan.MaxValue;
+        }
     }
 }

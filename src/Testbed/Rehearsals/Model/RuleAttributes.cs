@@ -9,6 +9,7 @@ namespace Ocf.Cli;
 /// <summary>The node attributes that the constraints of a cluster read, and the agents that set them.</summary>
 internal sealed class RuleAttributes(ClusterConfiguration cluster)
 {
+    /// <summary>The names of the attributes that constraints read, without the built-in ones.</summary>
     private readonly string[] _read =
     [
         .. cluster.Locations.SelectMany(NamesIn).Concat(cluster.Colocations.Select(each => each.NodeAttribute))
@@ -35,15 +36,22 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// <summary>
     /// Returns the ids of the resources that a rule attracts to the clone's primary, without banning other nodes.
     /// </summary>
-    public IEnumerable<string> AttractedTo(Resource clone) => cluster.Locations
-        .Where(each => NamesIn(each).Contains(ScoreName(clone)))
-        .SelectMany(each => each.Resources, (each, id) => (id, each.Rules)).GroupBy(each => each.id, each => each.Rules)
-        .Where(same => same.All(rules => rules.All(rule => rule.Score >= 0))).Select(same => same.Key);
+    public IEnumerable<string> AttractedTo(Resource clone)
+    {
+        var locations = cluster.Locations.Where(each => NamesIn(each).Contains(ScoreName(clone)));
+        var rulesByResource = locations
+            .SelectMany(each => each.Resources, (each, id) => (id, each.Rules))
+            .GroupBy(each => each.id, each => each.Rules);
+        return rulesByResource
+            .Where(same => same.All(rules => rules.All(rule => rule.Score >= 0)))
+            .Select(same => same.Key);
+    }
 
+    /// <summary>Returns the attributes that a resource's agent sets and that a constraint reads.</summary>
     public AgentAttribute[] SetBy(Resource resource) =>
         [.. ModelsOf(resource).Concat(ScoreOf(resource)).Where(one => _read.Contains(one.Name))];
 
-    /// <summary>For unknown attributes: values with which their rules admit a node.</summary>
+    /// <summary>Returns a value for each <see cref="Unknown"/> attribute with which its rules admit a node.</summary>
     public KeyValuePair<string, string>[] Admitting() =>
         [.. from name in Unknown from value in Admitting(name).Take(1) select KeyValuePair.Create(name, value)];
 
@@ -79,6 +87,10 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         orderby test.Value is null
         select Admitting(test, bans: rule.Score < 0)).OfType<string>();
 
+    /// <summary>
+    /// Returns a value that fails the test of a banning rule, or passes that of any other rule; null if the operation
+    /// suggests none.
+    /// </summary>
     private static string? Admitting(AttributeCondition test, bool bans) => (bans, test.Operation) switch
     {
         (true, "ne" or "lt") or (false, "eq" or "gte") => test.Value,
@@ -87,6 +99,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         _ => null,
     };
 
+    /// <summary>Returns the attributes that a well-known agent sets, with the values that it gives them.</summary>
     private static AgentAttribute[] ModelsOf(Resource resource)
     {
         var multiplier = Number(Parameter("multiplier"), defaultValue: 1);

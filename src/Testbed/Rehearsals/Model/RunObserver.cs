@@ -17,11 +17,9 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public NodeSet Quorate => Reachable.Where(World.Truth.Beliefs.IsQuorate);
 
     /// <summary>The nodes that a reachable, quorate node has lost and does not know to be fenced.</summary>
-    public NodeSet Unconfirmed => Quorate.Select(node => World.Truth.Beliefs.ViewOf(node) is { } view
-            ? World.Configuration.AllNodes - view.Nodes - view.Remotes - World.Truth.Beliefs.KnownOffOn(node)
-            : NodeSet.Empty)
-        .Aggregate(NodeSet.Empty, (all, each) => all | each);
+    public NodeSet Unconfirmed => Quorate.Select(UnconfirmedOn).Aggregate(NodeSet.Empty, (all, each) => all | each);
 
+    /// <summary>Whether a node whose network cable is unplugged has quorum.</summary>
     public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Where(World.Truth.Beliefs.IsQuorate).IsEmpty;
 
     public NodeSet Reachable => World.Availability.Responsive;
@@ -52,10 +50,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     {
         StopAtFailure = false,
         Observer = Observe,
-        IsGivenUp = () => World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity) is var quiet
-            && quiet >= hold.Ticks
-            && !World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))
-            && (quiet >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater)),
+        IsGivenUp = () => HasSettled(earliest, hold, timeout),
     };
 
     public bool IsUp(RehearsedService service) => World.Availability.IsServed(service.Id);
@@ -63,7 +58,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public NodeSet NodesBefore(RehearsedService service, TimeSpan time) =>
         World.Availability.HistoryOf(service.Id).NodesBefore(time.Ticks);
 
-    /// <summary>Returns the intervals since the given time in which no node served the service.</summary>
+    /// <summary>Returns the intervals since the given time in which no node served the service, in ticks.</summary>
     public (long From, long Until)[] OutagesSince(RehearsedService service, TimeSpan time) =>
         World.Availability.OutagesSince(service.Id, time.Ticks);
 
@@ -71,5 +66,21 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     {
         _world = world;
         if ((changed & (Aspect.Resources | Aspect.Machines)) != 0) _lastActivity = world.Simulation.Now;
+    }
+
+    private NodeSet UnconfirmedOn(NodeId node)
+    {
+        var beliefs = World.Truth.Beliefs;
+        if (beliefs.ViewOf(node) is not { } view) return NodeSet.Empty;
+        return World.Configuration.AllNodes - view.Nodes - view.Remotes - beliefs.KnownOffOn(node);
+    }
+
+    private bool HasSettled(TimeSpan earliest, TimeSpan hold, TimeSpan timeout)
+    {
+        var quiet = World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity);
+        if (quiet < hold.Ticks) return false;
+        var isBusy = World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving));
+        if (isBusy) return false;
+        return quiet >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater);
     }
 }

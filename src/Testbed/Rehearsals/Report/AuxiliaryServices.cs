@@ -24,6 +24,7 @@ internal static class AuxiliaryServices
     public static HashSet<RehearsedService> Among(IReadOnlyList<RehearsedService> services)
     {
         var helpers = services.Where(each => ConsistsOf(each, Helpers)).ToList();
+        // If the cluster has nothing but helpers, they are what the user cares about.
         if (helpers.Count == services.Count) return [];
         string[] lesser = [.. Helpers, .. Foundations];
         var plain = services.Where(each => ConsistsOf(each, lesser)).ToHashSet();

@@ -14,6 +14,7 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
     /// </summary>
     private const int MostServiceColumns = 5;
 
+    /// <summary>A downtime of at least this length is shaded.</summary>
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<RehearsalRow, Attribution?> _whose =
@@ -21,6 +22,7 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
 
     public string ToHtml()
     {
+        // The service with the most rows determines the order of the faults.
         var faults = services.Select(each => report.Rows[each]).OrderByDescending(rows => rows.Count())
             .SelectMany(rows => rows).Select(row => row.Fault).DistinctBy(fault => fault.Name).ToList();
         string[] titles = [.. faults.Select(fault => Text(fault.Title))];
@@ -46,13 +48,20 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
     {
         if (report.Rows[service].FirstOrDefault(each => each.Fault.Name == fault.Name) is not { } row)
             return "<td class=\"quiet\">does not apply";
-        var (style, text) = row.HasTrouble ? (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row))
-            : row.Worst == TimeSpan.Zero ? ("quiet", "none")
-            : (row.Worst < Long ? "time" : "time long", (row.Basis == TimeBasis.Guessed ? "≈ " : "") + row.Result);
+        var (style, text) = StyleAndTextOf(row);
         var owner = report.Fails(row) && _whose.GetValueOrDefault(row) is { } whose
             ? $"<small class=\"whose {whose.Key}\">{WordsOf(whose.Owner)}</small>"
             : "";
         return $"<td class=\"{style}\"><a href=\"#{Text(row.Name)}\">{text}</a>{owner}";
+    }
+
+    private (string Style, string Text) StyleAndTextOf(RehearsalRow row)
+    {
+        if (row.HasTrouble) return (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row));
+        if (row.Worst == TimeSpan.Zero) return ("quiet", "none");
+        var style = row.Worst < Long ? "time" : "time long";
+        var guessMark = row.Basis == TimeBasis.Guessed ? "≈ " : "";
+        return (style, guessMark + row.Result);
     }
 
     private static string WordsOf(FindingOwner owner) => owner switch

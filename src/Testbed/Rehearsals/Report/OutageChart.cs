@@ -29,7 +29,8 @@ internal sealed class OutageChart
         _run = run;
         _outage = outage;
         var fault = outage.FaultAt.Ticks;
-        var end = outage.Spans is not [.., var last] ? fault : outage.IsLost ? last.From + Endless.Ticks : last.Until;
+        var end = fault;
+        if (outage.Spans is [.., var last]) end = outage.IsLost ? last.From + Endless.Ticks : last.Until;
         var margin = BandChart.MarginOf(end - fault);
         _from = Math.Max(0, fault - margin);
         _until = Math.Min(run.End, end + margin);
@@ -40,12 +41,13 @@ internal sealed class OutageChart
     {
         var most = Math.Clamp(MostRecorded / report.Rehearsal.Source.Cluster.Resources.Count, 1, MostRuns);
         var runs = report.Ranked.Take(MostCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(most);
-        return runner.Map("drawing the worst runs", runs.ToArray(), same =>
+        var chartsByRun = runner.Map("drawing the worst runs", runs.ToArray(), same =>
         {
             var run = same.Key.Cell.Record(same.Key.Seed);
             var nodes = NodeBands.Of(run);
             return same.Select(each => (each.Row, new OutageChart(run, each.Worst).ToHtml(nodes))).ToList();
-        }).SelectMany(charts => charts).ToDictionary();
+        });
+        return chartsByRun.SelectMany(charts => charts).ToDictionary();
     }
 
     /// <summary>
@@ -65,7 +67,8 @@ internal sealed class OutageChart
         }
 
         chart.AddAxis("since the fault", _outage.FaultAt.Ticks);
-        var keys = shown.Select(band => band.Style).Distinct().Select(one => $"<i class=\"{one}\">{WordsOf(one)}</i>");
+        var styles = shown.Select(band => band.Style).Distinct();
+        var keys = styles.Select(style => $"<i class=\"{style}\">{WordsOf(style)}</i>");
         return $"{chart.ToHtml()}<div class=\"chart legend\">{string.Concat(keys)}</div>";
 
         void Add(string label, IEnumerable<Band> bands, bool isHeading = false)

@@ -28,7 +28,8 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
         var swarm = _rehearsal.Swarm;
         var ranked = report.Ranked.ToList();
         // Rows that share their worst run have the same events, so one row of each run comes first.
-        ranked = [.. ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines).Union(ranked)];
+        var firstOfEachRun = ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines);
+        ranked = [.. firstOfEachRun.Union(ranked)];
         var scenarios = Math.Max(timelines, MostWritten / _rehearsal.Source.Cluster.Resources.Count);
         foreach (var (row, worst) in ranked.Take(scenarios))
             SaveScenario(row.Name, worst.Cell.Write(row.Service, _rehearsal.Seeds, row.ExceededLimit));
@@ -39,11 +40,13 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
             "shrinking the random faults", [.. swarm.Failures.OrderBy(report.IsAccepted).DistinctBy(each => each.Name)],
             failure => (failure.Name, Text: swarm.Shrink(failure, runs, stop)));
         foreach (var (name, text) in shrunk) SaveScenario(name, text);
-        _files.UnionWith(runner.Map(
-            "writing their timelines", [.. shrunk.Take(timelines)], each => SaveTimeline(each.Name, Record(each))));
-        _files.UnionWith(runner.Map(
+        var swarmTimelines = runner.Map(
+            "writing their timelines", [.. shrunk.Take(timelines)], each => SaveTimeline(each.Name, Record(each)));
+        _files.UnionWith(swarmTimelines);
+        var rowTimelines = runner.Map(
             "writing the timelines of the worst rows", [.. ranked.Take(timelines)],
-            each => SaveTimeline(each.Row.Name, each.Worst.Cell.Record(each.Worst.Seed))));
+            each => SaveTimeline(each.Row.Name, each.Worst.Cell.Record(each.Worst.Seed)));
+        _files.UnionWith(rowTimelines);
         TextFile.Save(Path.Combine(folder, Page), page => new RehearsalPage(report, charts, _files, page).Write());
         WholeFile.Write(
             Path.Combine(folder, JUnitDocument.FileName), stream => RehearsalTables.WriteJUnit(report, stream));
@@ -63,6 +66,7 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
         _files.Add($"{name}.yaml");
     }
 
+    /// <returns>The name of the file that was written.</returns>
     private string SaveTimeline(string name, TimelineRun run)
     {
         var repeat = new CommandText("sim run", Path.Combine(folder, $"{name}.yaml")).RepeatSeed(run.Result.Seed);

@@ -50,6 +50,7 @@ internal sealed class RehearsalPage(
         page.WriteLine("</html>");
     }
 
+    /// <summary>Writes the further and the auxiliary services, each list in a collapsed section.</summary>
     private void Fold(Action<IReadOnlyList<RehearsedService>> write)
     {
         var folds = new[] { (report.Further, "more service"), (report.Auxiliary, "auxiliary resource") };
@@ -81,13 +82,16 @@ internal sealed class RehearsalPage(
         if (items != "") page.WriteLine($"<h2>{section.Title}</h2><ul class=\"{style}\">{items}</ul>");
     }
 
-    private static string Item(ReportItem item, string footer = "") => $"<li><p>{Text(item.Head)}</p>"
-        + (item.Whose is { } whose ? $"<p class=\"whose {whose.Key}\">{Text(whose.Sentence)}</p>" : "")
-        + string.Concat(item.Lines.Select(line => $"<p>{Text(line)}</p>"))
-        + (item.Commands.Count > 0
+    private static string Item(ReportItem item, string footer = "")
+    {
+        var head = $"<li><p>{Text(item.Head)}</p>";
+        var owner = item.Whose is { } whose ? $"<p class=\"whose {whose.Key}\">{Text(whose.Sentence)}</p>" : "";
+        var lines = string.Concat(item.Lines.Select(line => $"<p>{Text(line)}</p>"));
+        var commands = item.Commands.Count > 0
             ? $"<p>{ReportItem.CommandsTitle}</p><pre>{Text(string.Join('\n', item.Commands))}</pre>"
-            : "")
-        + $"{footer}</li>\n";
+            : "";
+        return head + owner + lines + commands + $"{footer}</li>\n";
+    }
 
     private void Write(IReadOnlyList<RehearsedService> services)
     {
@@ -121,11 +125,14 @@ internal sealed class RehearsalPage(
             """);
     }
 
-    private string Accepting(IEnumerable<FailureLine> lines) =>
-        lines.Where(each => !report.Accepted.Covers(each)).Select(each => $"<code>{Text($"{each}")}</code>").ToList()
-            is [_, ..] open
-            ? $"If this is intended, add {Rehearsal.List(open)} to the file of <code>--accept</code>."
-            : "";
+    /// <summary>Returns the hint on how to accept the failures; empty if all are accepted already.</summary>
+    private string Accepting(IEnumerable<FailureLine> lines)
+    {
+        var open = lines.Where(each => !report.Accepted.Covers(each))
+            .Select(each => $"<code>{Text($"{each}")}</code>").ToList();
+        if (open.Count == 0) return "";
+        return $"If this is intended, add {Rehearsal.List(open)} to the file of <code>--accept</code>.";
+    }
 
     private string Links(string name) => Link($"{name}.html", "Every event") + Link($"{name}.yaml", "Scenario");
 

@@ -38,13 +38,16 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         foreach (var line in head.Concat(Services(room)).Concat(tail)) terminal.Output.WriteLine(line);
     }
 
-    /// <summary>Drops words from the end of a line until it fills no more than so many rows.</summary>
+    /// <summary>Drops words from the end of a line until it wraps to at most the given number of rows.</summary>
     private static string Fit(string line, int rows)
     {
         var fitted = line;
         while (LineWrapping.Height(fitted, Columns) > rows)
         {
-            line = line[..(line.LastIndexOf(' ') is > 8 and var space ? space : line.Length - 1)];
+            // If no space follows the line's indentation or number, drop a single character instead of a word.
+            const int PrefixLength = 8;
+            var space = line.LastIndexOf(' ');
+            line = line[..(space > PrefixLength ? space : line.Length - 1)];
             fitted = $"{line} ...";
         }
 
@@ -70,10 +73,12 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
             yield return $"  and {Words.Count(hidden.Count, "more service")}, {hidden.Count(report.Fails)} failing";
     }
 
-    private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) =>
-        rows.OrderByDescending(report.Fails).ThenByDescending(row => row.HasTrouble)
-            .ThenByDescending(row => row.WorstOutage?.Broken is not null).ThenByDescending(row => row.Lost > 0)
-            .ThenByDescending(row => row.Lost > 0 ? TimeSpan.Zero : row.Worst);
+    private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) => rows
+        .OrderByDescending(report.Fails)
+        .ThenByDescending(row => row.HasTrouble)
+        .ThenByDescending(row => row.WorstOutage?.Broken is not null)
+        .ThenByDescending(row => row.Lost > 0)
+        .ThenByDescending(row => row.Lost > 0 ? TimeSpan.Zero : row.Worst);
 
     private static string When(RehearsalRow row) => row.WorstOutage is null ? "" : $" when {row.Title}";
 
@@ -133,8 +138,11 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
            select new RankedFix(same.Key, $"'ocf doctor' finds: {same.First().Problem}.", Harm.Slowness, Parts: []),
     ];
 
-    private static Harm HarmOf(RehearsalRow row) =>
-        row.WorstOutage?.Broken is not null ? Harm.DataLoss : row.HasTrouble ? Harm.Outage : Harm.Slowness;
+    private static Harm HarmOf(RehearsalRow row)
+    {
+        if (row.WorstOutage?.Broken is not null) return Harm.DataLoss;
+        return row.HasTrouble ? Harm.Outage : Harm.Slowness;
+    }
 
     private static string EffectOf(Advice advice)
     {

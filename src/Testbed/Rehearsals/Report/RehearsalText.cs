@@ -8,9 +8,10 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
 {
     public const string DetailsRule = "--- Details ---";
 
-    /// <summary>With the three columns of figures, a row fits 80 columns.</summary>
+    /// <summary>The minimum width of the titles. With the three columns of figures, a row fits 80 columns.</summary>
     private const int TitleWidth = 47;
 
+    /// <summary>The width of a column of times: that of the longest time and a space, but at least 8.</summary>
     private readonly int _timeWidth = report.Rehearsal.Rows.Where(row => row.IsGood)
         .SelectMany(row => new[] { row.Median, row.Worst }).Select(time => Rehearsal.Time(time).Length + 1)
         .Append(8).Max();
@@ -63,9 +64,12 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         foreach (var command in item.Commands) terminal.Output.WriteUnwrapped($"    {command}");
     }
 
-    private string Figures(RehearsalRow row) => report.Fails(row) ? terminal.Bad(row.Trouble)
-        : !row.HasTrouble ? Columns(Rehearsal.Time(row.Median), Rehearsal.Time(row.Worst), Rehearsal.Word(row.Basis))
-        : terminal.Dim(report.ResultOf(row));
+    private string Figures(RehearsalRow row)
+    {
+        if (report.Fails(row)) return terminal.Bad(row.Trouble);
+        if (row.HasTrouble) return terminal.Dim(report.ResultOf(row));
+        return Columns(Rehearsal.Time(row.Median), Rehearsal.Time(row.Worst), Rehearsal.Word(row.Basis));
+    }
 
     private string Columns(string median, string worst, string basis) =>
         $"{median.PadLeft(_timeWidth)} {worst.PadLeft(_timeWidth)}  {basis}";

@@ -79,13 +79,19 @@ internal sealed class ReportSections(RehearsalReport report)
         .. from remark in remarks
            let isCosmetic = remark.Impact == ImportImpact.Cosmetic
            group remark by (remark.Impact, isCosmetic ? "" : remark.What.Split(": ", 2)[^1]) into same
-           let first = same.First()
-           let more = same.Skip(1).Select(each => $"{each.Line}").ToList()
-           select new ReportItem($"{Rehearsal.Word(first.Impact)}: " + (first.Impact == ImportImpact.Cosmetic
-               ? $"{Words.Count(same.Count(), "setting")}, which 'ocf import' lists"
-               : $"{first.What} ({PlaceOf(first.File, first.Line)}"
-                   + (more is [] ? ")" : $"; {more.Count} more like it, in line {Rehearsal.List(more)})"))),
+           select new ReportItem($"{Rehearsal.Word(same.Key.Impact)}: " + DescribeRemarks([.. same])),
     ];
+
+    /// <summary>Quotes the first of several similar remarks. Cosmetic remarks are only counted.</summary>
+    private static string DescribeRemarks(List<ImportRemark> remarks)
+    {
+        var first = remarks[0];
+        if (first.Impact == ImportImpact.Cosmetic)
+            return $"{Words.Count(remarks.Count, "setting")}, which 'ocf import' lists";
+        var more = remarks.Skip(1).Select(each => $"{each.Line}").ToList();
+        var ending = more is [] ? ")" : $"; {more.Count} more like it, in line {Rehearsal.List(more)})";
+        return $"{first.What} ({PlaceOf(first.File, first.Line)}" + ending;
+    }
 
     private static string PlaceOf(string file, int line) => Path.GetFileName(file) + (line > 0 ? $":{line}" : "");
 
@@ -96,6 +102,10 @@ internal sealed class ReportSections(RehearsalReport report)
         _ => "; --agent-times and --device-times take your measurements:",
     };
 
+    /// <summary>
+    /// Builds a section from the advice for the matching rows. Rows with the same cause and remedy share one item, and
+    /// auxiliary services come last.
+    /// </summary>
     private ReportSection SectionOf(string title, Func<RehearsalRow, bool> concerns) => new(title,
     [
         .. from advice in _rehearsal.Advice
