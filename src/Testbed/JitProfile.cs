@@ -43,9 +43,10 @@ internal static class JitProfile
         if (Given<double?>(parsed, "--minutes") is { } minutes) return minutes >= LongMinutes;
         if (Given<bool>(parsed, "--exhaustive")) return true;
         if (!parsed.CommandResult.Command.Options.Any(each => each.Name is "--seeds" or "--runs")) return false;
-        var seeds = (Given<SeedSet>(parsed, "--seeds") ?? Given<SeedSet>(parsed, "--seed"))?.Count
-            ?? (ulong)(Given<int?>(parsed, "--runs") ?? DefaultSeeds);
-        return (Given<Shard>(parsed, "--shard") ?? Shard.Whole).CountOf(seeds) * CountFiles(parsed) >= LongRuns;
+        var seedSet = Given<SeedSet>(parsed, "--seeds") ?? Given<SeedSet>(parsed, "--seed");
+        var seeds = seedSet?.Count ?? (ulong)(Given<int?>(parsed, "--runs") ?? DefaultSeeds);
+        var shard = Given<Shard>(parsed, "--shard") ?? Shard.Whole;
+        return shard.CountOf(seeds) * CountFiles(parsed) >= LongRuns;
     }
 
     /// <summary>Restarts this process with PGO enabled.</summary>
@@ -56,12 +57,15 @@ internal static class JitProfile
         return ProcessImage.Replace([.. ProcessImage.Program, .. args], terminal);
     }
 
-    private static int CountFiles(ParseResult parsed) => Math.Max(1, parsed.CommandResult.Children
-        .OfType<ArgumentResult>()
-        .SelectMany(each => each.Tokens)
-        .Sum(name => Directory.Exists(name.Value)
+    /// <summary>Counts the scenario files that the arguments name, including those in folders; at least 1.</summary>
+    private static int CountFiles(ParseResult parsed)
+    {
+        var paths = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(each => each.Tokens);
+        var count = paths.Sum(name => Directory.Exists(name.Value)
             ? Directory.GetFiles(name.Value, "*.yaml", new EnumerationOptions { RecurseSubdirectories = true }).Length
-            : 1));
+            : 1);
+        return Math.Max(1, count);
+    }
 
     /// <summary>
     /// Returns the value of an explicitly given option if it has type <c>T</c>. Another command may use the same name

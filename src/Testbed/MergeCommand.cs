@@ -30,6 +30,7 @@ internal static class MergeCommand
         {
             string[] paths = [.. CampaignFile.Find(parsed.GetValue(names) ?? [])];
             var folder = parsed.GetValue(results);
+            // The shards come either from an exhaustive rehearsal, or from 'ocf sim explore'.
             if (CampaignFile.FormatOf(paths[0]) == FaultMatrix.FormatName)
             {
                 if (parsed.GetValue(strict))
@@ -44,7 +45,12 @@ internal static class MergeCommand
 
             var report = Sum(Collect(paths, CampaignFile.Read, each => each.Shard, FindDifference));
             report = report with { IsStrict = parsed.GetValue(strict) };
-            if (folder is not null) terminal.Error.WriteLine($"wrote {CampaignFile.Write(folder, report)}");
+            if (folder is not null)
+            {
+                var resultPath = CampaignFile.Write(folder, report);
+                terminal.Error.WriteLine($"wrote {resultPath}");
+            }
+
             ExploreCommand.Write(report, parsed.GetValue(format), terminal);
             return Task.FromResult(report.ExitCode);
         });
@@ -79,6 +85,7 @@ internal static class MergeCommand
         return [.. shards.Values];
     }
 
+    /// <summary>Returns why two shards are not of the same campaign, or null if they are.</summary>
     private static string? FindDifference(CampaignReport first, CampaignReport report)
     {
         if (report.Seeds != first.Seeds) return $"seeds {report.Seeds}, and the others {first.Seeds}";

@@ -177,7 +177,7 @@ internal sealed record ComparedPhase(
             side.CallsOf(at.Resource, at.Node, "notify").Any(call => Announces(call, type, action, peer)) ? type : "")
         select difference with { Action = action, Peer = peer };
 
-    /// <summary>Returns whether the call is the <c>pre</c> or <c>post</c> notification of an action on a node.</summary>
+    /// <summary>Returns whether the call notifies of an action on a node, as <c>pre</c> or <c>post</c>.</summary>
     private static bool Announces(RecordedCall call, string type, string action, string node) =>
         (Reaction.Meta(call, "notify_type"), Reaction.Meta(call, "notify_operation")) == (type, action)
         && Reaction.Meta(call, $"notify_{action}_uname").Split(' ').Contains(node);

@@ -30,7 +30,7 @@ internal sealed class Dependencies
 
     public ClusterConfiguration Cluster { get; }
 
-    /// <summary>The pairs of resources in which the second is ordered after a start or promotion of the first.</summary>
+    /// <summary>The pairs of resources whose second is ordered after a start or promotion of the first.</summary>
     private IEnumerable<(string, string)> Sequences =>
         _orders.Where(each => !IsDown(each.Action)).Select(each => (each.First, each.Then));
 

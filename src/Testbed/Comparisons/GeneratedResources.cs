@@ -82,7 +82,7 @@ internal sealed class GeneratedResources
         return $"id: {id}, {Timeouts}, " + agent + meta;
     }
 
-    /// <summary>Adds an order constraint, a colocation constraint, or both, between the item and an earlier one.</summary>
+    /// <summary>Adds an order constraint, a colocation, or both, between the item and an earlier one.</summary>
     private void Relate(Item item, Item earlier)
     {
         var followsRole = earlier.Shape == Shape.Promotable && !item.IsClone;

@@ -310,7 +310,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             }));
     }
 
-    /// <summary>Matches a group member that only Ocf leaves stopped, because a later member failed everywhere.</summary>
+    /// <summary>Matches a group member that only Ocf stops, because a later member has failed on all nodes.</summary>
     private static bool IsWholeGroupStopped(Difference it, ComparedPhase phase)
     {
         var runsOnlyOnPacemaker =

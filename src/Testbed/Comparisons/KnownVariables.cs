@@ -36,7 +36,9 @@ internal static class KnownVariables
         new("transition-bounds", IsEquivalentNotificationList),
     ];
 
-    /// <summary>Matches the monitor of a primary, which on Pacemaker has a role and a second more as interval.</summary>
+    /// <summary>
+    /// Matches the monitor of a primary. On Pacemaker it has a role, and its interval is one second longer.
+    /// </summary>
     private static bool IsPromotedMonitorVariable(Difference it, ComparedPhase phase) =>
         it is { Variable: "CRM_meta_interval" or "CRM_meta_role", Calls: var (pacemakerCall, ocfCall) }
         && Reaction.Meta(pacemakerCall, "role") == "Promoted"

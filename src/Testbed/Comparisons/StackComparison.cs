@@ -10,7 +10,7 @@ internal sealed record StackComparison(Recording Pacemaker, Recording Ocf)
 {
     public IEnumerable<ComparedPhase> Phases()
     {
-        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous phase.
+        // A "rest" is a point at which a stack had settled. Each phase starts at the rest that ended the previous one.
         // The first phase starts with the cluster, for which these are null.
         RecordedRest? theirs = null, ours = null;
         foreach (var next in Ocf.Rests)

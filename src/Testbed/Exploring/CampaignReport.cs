@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 internal sealed record CampaignReport(
     string Seeds, Shard Shard, string Search, TimeSpan WallTime, IReadOnlyList<Tally> Scenarios)
 {
-    /// <summary>Whether a remark (a warning about the runs) fails its scenario, as <c>--strict</c> asks.</summary>
+    /// <summary>Whether a remark, which reports evidence that the runs lack, fails its scenario.</summary>
     public bool IsStrict { get; init; }
 
     /// <summary>The most severe exit code among the scenarios.</summary>

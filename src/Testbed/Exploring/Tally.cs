@@ -15,7 +15,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <summary>Each bound of the scenario's limits, with the command that repeats its worst seed.</summary>
     public List<(LimitTally Counts, string Repeat)> Limits { get; } = [];
 
-    /// <summary>The failed runs, grouped by their kind of failure.</summary>
+    /// <summary>The failed and undecided seeds, grouped by claim and kind of failure.</summary>
     public FailureGroups Groups { get; } = new();
 
     /// <summary>Counts the runs in which an exemption kept an invariant from being demanded.</summary>

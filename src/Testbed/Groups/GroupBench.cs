@@ -28,11 +28,11 @@ internal static class GroupBench
                     parsed.GetValue(size), parsed.GetValue(window), parsed.GetValue(rate),
                     TimeSpan.FromSeconds(parsed.GetValue(seconds)));
                 var (heard, half, most) = await load.MeasureAsync(cluster, parsed.GetRequiredValue(group), stop);
-                terminal.Output.WriteLine(
-                    parsed.GetValue(csv)
-                        ? $"{heard},{half.TotalMicroseconds:0},{most.TotalMicroseconds:0}"
-                        : $"{Words.Number(heard)} messages a second, heard after {Words.Span(half)} (half of them), "
-                        + $"{Words.Span(most)} (99 of 100)");
+                var line = parsed.GetValue(csv)
+                    ? $"{heard},{half.TotalMicroseconds:0},{most.TotalMicroseconds:0}"
+                    : $"{Words.Number(heard)} messages a second, heard after {Words.Span(half)} (half of them), "
+                        + $"{Words.Span(most)} (99 of 100)";
+                terminal.Output.WriteLine(line);
                 return ExitCode.Success;
             }).With(size, seconds, window, rate, csv);
     }

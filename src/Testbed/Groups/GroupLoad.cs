@@ -12,6 +12,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
     /// <summary>The maximum number of bytes in flight, regardless of the window.</summary>
     private const int MaxBytesInFlight = 4 << 20;
 
+    /// <summary>The maximum number of latencies that are stored, which bounds the memory.</summary>
     private const int MaxDelays = 4 << 20;
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1);
@@ -34,6 +35,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
     private long _sent;
     private long _received;
 
+    /// <summary>Joins the group, and sends messages through the warm-up, the measurement and the cool-down.</summary>
     /// <returns>Messages per second, and the median and 99th percentile of the latency.</returns>
     public async Task<(long Rate, TimeSpan Half, TimeSpan Most)> MeasureAsync(
         Cluster cluster, string group, CancellationToken stop)
@@ -43,7 +45,9 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
             try
             {
                 // The handler processes the events. Reading only detects that the membership has ended or failed.
-                await await Task.WhenAny(_over.Task, place.ReadAsync(stop).CountAsync(stop).AsTask());
+                var reading = place.ReadAsync(stop).CountAsync(stop).AsTask();
+                var firstToEnd = await Task.WhenAny(_over.Task, reading);
+                await firstToEnd;
             }
             finally
             {
@@ -53,9 +57,14 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
 
         if (_measured == 0) throw new TimeoutException("no message was heard in that time: see 'ocf status'");
         _delays.Sort();
-        return ((long)(_measured / time.TotalSeconds), _delays[_delays.Count / 2], _delays[_delays.Count * 99 / 100]);
+        var messagesPerSecond = (long)(_measured / time.TotalSeconds);
+        return (messagesPerSecond, _delays[_delays.Count / 2], _delays[_delays.Count * 99 / 100]);
     }
 
+    /// <summary>
+    /// Handles an event of the group. For each of this client's own messages it records the latency and, without a
+    /// fixed rate, refills the window.
+    /// </summary>
     private void Receive(Group place, GroupEvent groupEvent)
     {
         // Own is this client's member of the group, and is null until the client has joined.
@@ -81,6 +90,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         else new Task(() => Pace(place), TaskCreationOptions.LongRunning).Start(TaskScheduler.Default);
     }
 
+    /// <summary>Sends at the fixed rate, on a thread of its own, until the run ends.</summary>
     private void Pace(Group place)
     {
         try

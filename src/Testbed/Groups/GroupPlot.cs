@@ -35,6 +35,7 @@ internal static class GroupPlot
         }
 
         plot.Axes.Bottom.TickGenerator = new NumericManual([.. loads.Select((load, at) => new Tick(at, load))]);
+        // The axis is linear in log10, so it gets ticks at 10, 20, 50, 100, 200, 500 and so on.
         plot.Axes.Left.TickGenerator = new NumericManual(
         [
             .. from power in Enumerable.Range(1, 6)

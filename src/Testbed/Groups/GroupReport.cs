@@ -8,6 +8,9 @@ namespace Ocf.Cli;
 /// </summary>
 /// <param name="Window">The maximum number of messages that each sender has in flight.</param>
 /// <param name="Offered">The offered messages per second of all senders; zero for as many as the nodes accept.</param>
+/// <param name="Rate">The measured messages per second.</param>
+/// <param name="Half">The median latency.</param>
+/// <param name="Most">The 99th percentile of the latency.</param>
 internal sealed record GroupFigure(
     string Stack, int Bytes, int Senders, int Window, int Offered, long Rate, long Half, long Most)
 {
@@ -52,6 +55,7 @@ internal static class GroupReport
     private static GroupFigure[] Read(string path) =>
     [
         .. from line in File.ReadLines(path).Select((text, index) => Parse(text, $"{path}:{index + 1}"))
+           // With its results zeroed, a figure identifies the stack and the load.
            group line by line.Figure with { Rate = 0, Half = 0, Most = 0 } into load
            orderby load.Key.Offered > 0, load.Key.Bytes, load.Key.Senders, load.Key.Window, load.Key.Stack descending
            let rounds = load.GroupBy(each => each.Round, each => each.Figure)
@@ -67,12 +71,14 @@ internal static class GroupReport
     /// Adds the rates of a round's senders. Fails if a sender is missing, because the others would then show latencies
     /// that are too low.
     /// </summary>
-    private static long RateOf(GroupFigure[] senders, string path) => senders.Length == senders[0].Senders
-        ? senders.Sum(each => each.Rate)
-        : throw new CommandFailure(
+    private static long RateOf(GroupFigure[] senders, string path)
+    {
+        if (senders.Length == senders[0].Senders) return senders.Sum(each => each.Rate);
+        throw new CommandFailure(
             ExitCode.Usage,
             $"{path}: a round of {senders[0].Stack} with {senders[0].Bytes} bytes has {senders.Length} of "
             + $"{senders[0].Senders} senders; measure again");
+    }
 
     private static long MedianOf(IEnumerable<long> values) => values.Order().ElementAt(values.Count() / 2);
 
@@ -80,10 +86,10 @@ internal static class GroupReport
     {
         var fields = line.Split(',');
         int[] numbers = [.. fields.Skip(1).Select(text => int.TryParse(text, out var number) ? number : -1)];
-        return numbers is [var round, var bytes, var senders, var window, var offered, var rate, var half, var most]
-            && numbers.Min() >= 0
-            ? (round, new GroupFigure(fields[0], bytes, senders, window, senders * offered, rate, half, most))
-            : throw new CommandFailure(ExitCode.Usage, $"{place}: a line has a name and eight numbers, with commas");
+        if (numbers is not [var round, var bytes, var senders, var window, var offered, var rate, var half, var most]
+            || numbers.Min() < 0)
+            throw new CommandFailure(ExitCode.Usage, $"{place}: a line has a name and eight numbers, with commas");
+        return (round, new GroupFigure(fields[0], bytes, senders, window, senders * offered, rate, half, most));
     }
 
     private static IEnumerable<string> PageOf(GroupFigure[] figures) =>
@@ -117,6 +123,7 @@ internal static class GroupReport
     private static string PlaceOf(GroupFigure figure) =>
         $"| {figure.Bytes} | {figure.Senders} | {figure.Window} | {(figure.Offered == 0 ? "all" : figure.Offered)} |";
 
+    /// <summary>Formats a row of the table of peak rates.</summary>
     private static string PeakOf(IGrouping<(int Bytes, int Senders), GroupFigure> load)
     {
         var place = $"| {load.Key.Bytes} | {load.Key.Senders} |";
@@ -128,6 +135,7 @@ internal static class GroupReport
             + $"{RatioOf(ours, theirs)} |";
     }
 
+    /// <summary>Formats the cells that compare the stacks under one load: the ratio of rates, and the p99.</summary>
     private static string Compare(GroupFigure[] load)
     {
         var ours = load.FirstOrDefault(each => each.IsOurs);

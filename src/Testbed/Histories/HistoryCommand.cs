@@ -41,6 +41,7 @@ internal static class HistoryCommand
 
     private static int Check(IReadOnlyList<GroupEntry> history, bool sameView, Terminal terminal)
     {
+        // The argument names the rule to leave out: that a message is delivered in the view in which it was sent.
         var judge = sameView ? new GroupJudge(GroupJudge.SendingView) : new GroupJudge();
         foreach (var entry in history) judge.Add(entry);
         judge.End();

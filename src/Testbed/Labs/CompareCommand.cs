@@ -37,15 +37,19 @@ internal static class CompareCommand
             if (parsed.GetValue(reuse) is not null && parsed.GetValue(logs) is null)
                 throw new CommandFailure(ExitCode.Usage, "--reuse needs --logs with the folder of an earlier run");
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
-            if (scenarios.GroupBy(each => each.Name).FirstOrDefault(same => same.Count() > 1) is { Key: var name })
+            var duplicates = scenarios.GroupBy(each => each.Name).FirstOrDefault(same => same.Count() > 1);
+            if (duplicates is { Key: var name })
                 throw new CommandFailure(ExitCode.Usage, $"two scenarios are named '{name}'; rename one");
             LabStacks.Require(
                 [.. scenarios.Select(each => each.For(SeedOf(each)))], LabStack.Pacemaker, compares: true, terminal);
             await using var labs = new RecordingLabs(parsed.GetValue(logs), parsed.GetValue(jobs) ?? 2);
+            var reusesPacemaker = parsed.GetValue(reuse) is not null;
+            var reusesOcf = parsed.GetValue(reuse) == "both";
+            // Queue all recordings at once, and then report them in the order of the scenarios.
             var runs = scenarios.Select(each => (
                 Scenario: each,
-                Pacemaker: labs.Record(each, SeedOf(each), LabStack.Pacemaker, parsed.GetValue(reuse) is not null),
-                Ocf: labs.Record(each, SeedOf(each), LabStack.Ocf, parsed.GetValue(reuse) == "both"))).ToList();
+                Pacemaker: labs.Record(each, SeedOf(each), LabStack.Pacemaker, reusesPacemaker),
+                Ocf: labs.Record(each, SeedOf(each), LabStack.Ocf, reusesOcf))).ToList();
             var report = new ComparisonReport(terminal.Output, parsed.GetValue(all));
             foreach (var run in runs) report.Add(run.Scenario.FileName, new(await run.Pacemaker, await run.Ocf));
             return report.Finish();
@@ -94,9 +98,12 @@ internal static class CompareCommand
         {
             var scenario = ScenarioFiles.Read(parsed.GetRequiredValue(file)).Value
                 ?? throw new CommandFailure(ExitCode.Usage, "the scenario has changed and has errors now");
-            RecordingFile.Write(parsed.GetRequiredValue(target), RecordedRun.Run(
-                scenario.For(parsed.GetValue(seed)) with { Text = scenario.Text }, parsed.GetValue(seed),
-                parsed.GetRequiredValue(folder), LabStacks.Of(parsed.GetValue(stack))));
+            var recordingPath = parsed.GetRequiredValue(target);
+            var runSeed = parsed.GetValue(seed);
+            var seededScenario = scenario.For(runSeed) with { Text = scenario.Text };
+            var recording = RecordedRun.Run(
+                seededScenario, runSeed, parsed.GetRequiredValue(folder), LabStacks.Of(parsed.GetValue(stack)));
+            RecordingFile.Write(recordingPath, recording);
         });
         return command;
     }

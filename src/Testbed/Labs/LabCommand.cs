@@ -54,12 +54,14 @@ internal static class LabCommand
         return command;
     }
 
+    /// <summary>Runs each scenario in a lab of its own, one after another, and returns the worst exit code.</summary>
     /// <param name="reporting">The options that are passed on to each lab.</param>
     private static async Task<int> RunAsync(
         string[] files, ulong? seed, string? logs, IReadOnlyList<string> reporting, LabStack stack, Terminal terminal)
     {
         var scenarios = ScenarioFiles.Load(files, terminal);
         LabStacks.Require([.. scenarios.Select(each => each.For(SeedOf(each)))], stack, compares: false, terminal);
+        // A scenario may need an earlier release of Ocf. Building it returns an error message, or null on success.
         foreach (var scenario in scenarios)
             if (EarlierRelease.Of(scenario) is { } release && await release.BuildAsync() is { } lacking)
                 throw new CommandFailure(ExitCode.Unavailable, lacking);
@@ -89,6 +91,7 @@ internal static class LabCommand
     private static Command Inside(Terminal terminal)
     {
         var file = new Argument<string>("FILE");
+        // The scenario's path as the user typed it, for the report. FILE is its full path.
         var shown = new Argument<string>("SHOWN");
         var seed = new Argument<ulong>("SEED");
         var folder = new Argument<string>("FOLDER");
@@ -110,11 +113,8 @@ internal static class LabCommand
             var started = DateTimeOffset.UtcNow;
             var progress = terminal.ErrorIsLive;
             var chosen = LabStacks.Of(parsed.GetValue(stack));
-            var result = LabRun.Run(scenario, seeded, parsed.GetRequiredValue(folder), change =>
-            {
-                var line = StoryLine.Of(change, scenario.Cluster);
-                if (progress) terminal.Error.WriteLine($"{Words.Moment(line.At),11}  {line.Node}  {line.Text}");
-            }, Real.LogFormat.Text, chosen);
+            var result = LabRun.Run(
+                scenario, seeded, parsed.GetRequiredValue(folder), PrintProgress, Real.LogFormat.Text, chosen);
             var name = parsed.GetValue(resultName) ?? scenario.Name;
             var report = new RunReport(
                 started, result.Took, [LabReport.Of(scenario, result, chosen) with { ResultName = name }]);
@@ -127,6 +127,12 @@ internal static class LabCommand
 
             new ConsoleReport(terminal).Write(report);
             return report.ExitCode;
+
+            void PrintProgress(KeyEvent change)
+            {
+                var line = StoryLine.Of(change, scenario.Cluster);
+                if (progress) terminal.Error.WriteLine($"{Words.Moment(line.At),11}  {line.Node}  {line.Text}");
+            }
         });
         return command;
     }

@@ -27,8 +27,10 @@ internal static class LabReport
             result.Took,
             Events: 0,
             TraceHash: "",
-            [.. result.Promises.Select(invariant => Invariant(invariant, result, repeat)),
-                .. result.Claims.Select(claim => Claim(claim, result, repeat))],
+            [
+                .. result.Promises.Select(invariant => Invariant(invariant, result, repeat)),
+                .. result.Claims.Select(claim => Claim(claim, result, repeat)),
+            ],
             result.Limits,
             [.. result.Story.Select(change => StoryLine.Of(change, scenario.Cluster))],
             Note(result) + (stack == LabStack.Ocf ? "" : "\nplayed on Pacemaker, without the invariants of Ocf alone"),
@@ -42,6 +44,7 @@ internal static class LabReport
         };
     }
 
+    /// <summary>Compares the verdict of the run with the outcome that the scenario expects.</summary>
     private static RunVerdict ResultOf(Scenario scenario, LabResult result) => (scenario.Outcome, result.Verdict) switch
     {
         (Outcome.Fail, Verdict.Failed) or (Outcome.Pass, Verdict.Held) => RunVerdict.Passed,
@@ -65,6 +68,7 @@ internal static class LabReport
 
     private static ClaimReport Claim(ClaimResult claim, LabResult result, string repeat)
     {
+        // A lab makes only one run, which cannot refute a claim that needs to be true in only some runs.
         var unseen = claim is { Claim.Kind: ClaimKind.Sometimes, Seen: false };
         var verdict = unseen ? Verdict.Undecided : claim.Verdict;
         var failed = verdict == Verdict.Held
@@ -75,6 +79,7 @@ internal static class LabReport
             verdict, failed.Count, failed);
     }
 
+    /// <summary>Returns the report's note: failover times, substituted agents, and undecided invariants.</summary>
     private static string Note(LabResult result)
     {
         var failovers = result.Values[ResourcesTestbed.FailoverSeconds.Name];

@@ -16,6 +16,7 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
     /// <summary>Set by an interruption or by disposal. Labs that still wait for a slot are then not started.</summary>
     private volatile bool _isEnding;
 
+    /// <summary>Creates a folder, and fails the command if that is not possible.</summary>
     /// <returns>The full path.</returns>
     public static string CreateFolder(string path)
     {
@@ -29,6 +30,7 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
         }
     }
 
+    /// <summary>Queues a lab that runs the scenario on one stack. The task completes with its recording.</summary>
     /// <param name="reuses">
     /// Use a finished recording of the same scenario and seed, if one exists, instead of running the lab.
     /// </param>
@@ -57,9 +59,14 @@ internal sealed class RecordingLabs(string? kept, int jobs) : IAsyncDisposable
         await _slots.WaitAsync();
         try
         {
-            var code = _isEnding ? ExitCode.Interrupted : await LabLauncher.RunAsync(
-                ["real", "record", "--stack", stack.Word(), Path.GetFullPath(scenario.FileName), $"{seed}", file],
-                kept is null ? null : folder);
+            var code = ExitCode.Interrupted;
+            if (!_isEnding)
+            {
+                code = await LabLauncher.RunAsync(
+                    ["real", "record", "--stack", stack.Word(), Path.GetFullPath(scenario.FileName), $"{seed}", file],
+                    kept is null ? null : folder);
+            }
+
             if (code == ExitCode.Success && RecordingFile.Read(file) is { } recording) return recording;
             // A lab that broke down yields an empty, unfinished recording, so that the other comparisons continue.
             if (code != ExitCode.Interrupted)

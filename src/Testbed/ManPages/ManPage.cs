@@ -36,6 +36,7 @@ internal sealed class ManPage
     private ManPage(string name, Command command, string date)
     {
         _text.Append($".TH {name.ToUpperInvariant()} 1 {date} \"Ocf {VersionAction.Version}\" \"Ocf Manual\"\n");
+        // .nh turns hyphenation off, and .ad l aligns the text to the left.
         _text.Append($".nh\n.ad l\n.SH NAME\n{name} \\- {Escape(command.Description)}\n");
     }
 
@@ -139,6 +140,7 @@ internal sealed class ManPage
         return argument.Arity.MinimumNumberOfValues == 0 ? $"[{name}]" : name;
     }
 
+    /// <summary>Returns the placeholder for an option's value, with a leading space; empty for a flag.</summary>
     private static string ValueOf(Option option) =>
         option.ValueType == typeof(bool) || option.Arity.MaximumNumberOfValues == 0
             ? ""

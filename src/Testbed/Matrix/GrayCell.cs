@@ -52,12 +52,14 @@ internal sealed record GrayCell(GrayWay Way, bool IsCoordinator, int Nodes)
 
     public int MaxViews => HasHealthyMajority ? DefaultViews : ViewsWithoutMajority;
 
+    /// <summary>Whether a majority remains without the degraded node and the dead one.</summary>
     private bool HasHealthyMajority => 2 * (Nodes - 2) > Nodes;
 
+    /// <summary>Returns the longest failover that this cell allows.</summary>
     /// <param name="quiet">The p99 of the failover in a cluster of this size without a degraded node.</param>
     public TimeSpan BoundFor(TimeSpan quiet) => HasHealthyMajority ? quiet + Allowance : WithoutMajority;
 
-    /// <summary>Returns the text of this cell's scenario file.</summary>
+    /// <summary>Returns the text of this cell's scenario file, by filling in the placeholders of a template.</summary>
     /// <param name="within">The time that the failover may take.</param>
     public string Write(SeedSet seeds, TimeSpan within)
     {

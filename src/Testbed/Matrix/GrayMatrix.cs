@@ -22,7 +22,9 @@ internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, Cancellat
     {
         if (_quiet.TryGetValue(nodes, out var failover)) return failover;
         var cell = new GrayCell(GrayWay.Quiet, IsCoordinator: false, nodes);
-        return _quiet[nodes] = new GrayRow(cell, RunAll(cell), TimeSpan.Zero).Failover(99);
+        var baseline = new GrayRow(cell, RunAll(cell), TimeSpan.Zero).Failover(percentile: 99);
+        _quiet[nodes] = baseline;
+        return baseline;
     }
 
     private List<GrayRun> RunAll(GrayCell cell)

@@ -11,11 +11,15 @@ namespace Ocf.Cli;
 /// <param name="Broken">The first standing invariant that was broken or left open, or empty.</param>
 internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool IsHealthyNodeFenced, string Broken)
 {
-    public static GrayRun Of(RunResult run) => new(
-        run.Seed,
-        run.Claims.Single(result => result.Claim.Id == "failover").At
-            - run.Deeds.First(action => action.Step.Id == "lost").At,
-        run.Metrics[MembershipTestbed.SharedViewCount.Name][0],
-        run.Claims.Any(result => result.Claim.Kind == ClaimKind.Never && result.Verdict == Verdict.Failed),
-        run.Promises.FirstOrDefault(result => result.Verdict != Verdict.Held)?.Promise.Id ?? "");
+    /// <summary>Extracts the figures from a run. The ids are those of the scenario template <c>gray.yaml</c>.</summary>
+    public static GrayRun Of(RunResult run)
+    {
+        var recoveredAt = run.Claims.Single(result => result.Claim.Id == "failover").At;
+        var diedAt = run.Deeds.First(action => action.Step.Id == "lost").At;
+        var views = run.Metrics[MembershipTestbed.SharedViewCount.Name][0];
+        var isHealthyNodeFenced =
+            run.Claims.Any(result => result.Claim.Kind == ClaimKind.Never && result.Verdict == Verdict.Failed);
+        var broken = run.Promises.FirstOrDefault(result => result.Verdict != Verdict.Held)?.Promise.Id ?? "";
+        return new GrayRun(run.Seed, recoveredAt - diedAt, views, isHealthyNodeFenced, broken);
+    }
 }

@@ -84,6 +84,10 @@ internal static class MatrixCommand
         return ExitCode.Success;
     }
 
-    private static ProgressLine Progress(GrayCell[] cells, int running, SeedSet seeds, Terminal terminal) =>
-        new(terminal, (running + cells.Select(cell => cell.Nodes).Distinct().Count()) * (long)seeds.Count);
+    /// <summary>Creates a progress line that counts the runs of the cells, and of one baseline for each size.</summary>
+    private static ProgressLine Progress(GrayCell[] cells, int running, SeedSet seeds, Terminal terminal)
+    {
+        var baselines = cells.Select(cell => cell.Nodes).Distinct().Count();
+        return new ProgressLine(terminal, (running + baselines) * (long)seeds.Count);
+    }
 }

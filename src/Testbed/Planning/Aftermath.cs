@@ -8,7 +8,8 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>
-/// Simulates hypothetical events, and reports their outcome: downtimes, fenced nodes and the final placement.
+/// Simulates the hypothetical events of <c>ocf simulate --over-time</c>, and reports their outcome: downtimes, fenced
+/// nodes and the final placement.
 /// </summary>
 internal sealed class Aftermath : IAftermath
 {
@@ -17,6 +18,7 @@ internal sealed class Aftermath : IAftermath
 
     private readonly ClusterConfiguration _cluster;
     private readonly List<(TimeSpan After, string Text)> _events = [];
+    // For each resource group, by its index: the nodes that serve it now, and its downtime so far.
     private readonly (NodeSet On, TimeSpan Down)[] _services;
     private TimeSpan _countedTo = SupposedScenario.EventsAt;
     private NodeSet _fenced;
@@ -31,6 +33,7 @@ internal sealed class Aftermath : IAftermath
         CountTo(SupposedScenario.End);
     }
 
+    /// <summary>The groups that the configuration wants to run.</summary>
     private IEnumerable<ResourceGroup> Wanted => _cluster.Groups.Where(group => group.Started);
 
     public void WriteText(TextWriter output)
@@ -89,6 +92,7 @@ internal sealed class Aftermath : IAftermath
         foreach (var group in _cluster.Groups) _services[group.Index].On = ServedOn(group, facts);
     }
 
+    /// <summary>Adds the time since the last call to the downtime of each service that runs nowhere.</summary>
     private void CountTo(TimeSpan at)
     {
         for (var i = 0; i < _services.Length; i++)
@@ -101,9 +105,12 @@ internal sealed class Aftermath : IAftermath
     /// Returns the nodes on which all members of the group run. For a promotable clone, only the promoted instance
     /// counts.
     /// </summary>
-    private static NodeSet ServedOn(ResourceGroup group, IFacts facts) => group.Members.Aggregate(
-        group.CloneOptions is { IsPromotable: true } ? facts.PromotedOn(group.Members[^1].Index) : facts.Nodes,
-        (nodes, member) => nodes & facts.ActiveOn(member.Index));
+    private static NodeSet ServedOn(ResourceGroup group, IFacts facts)
+    {
+        var candidates =
+            group.CloneOptions is { IsPromotable: true } ? facts.PromotedOn(group.Members[^1].Index) : facts.Nodes;
+        return group.Members.Aggregate(candidates, (nodes, member) => nodes & facts.ActiveOn(member.Index));
+    }
 
     private string[] Names(NodeSet nodes) => nodes.Select(_cluster.NameOf);
 

@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput input, InjectedEvents events)
 {
-    /// <summary>Late enough for agents that take minutes to start.</summary>
+    /// <summary>When the hypothetical events occur. It is late enough for agents that take minutes to start.</summary>
     public static readonly TimeSpan EventsAt = TimeSpan.FromMinutes(10);
 
     public static readonly TimeSpan End = EventsAt + RehearsedCluster.LeastTimeout;
@@ -37,6 +37,10 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"--over-time: {read.FirstError}");
     }
 
+    /// <summary>
+    /// Translates a name of the input to its name in the simulated cluster. A clone instance, such as <c>db:0</c>, is
+    /// looked up without its number if need be.
+    /// </summary>
     private string Name(string id) => supposed.Names.GetValueOrDefault(id)
         ?? supposed.Names.GetValueOrDefault(id.Split(':')[0])
         ?? throw new CommandFailure(ExitCode.Usage, $"--over-time: a cluster of Ocf cannot have '{id}'");
@@ -54,19 +58,23 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
             var record = input.Status.FirstOrDefault(each => each.Id == node.Id);
             var attributeValues = node.Attributes.Concat(record?.Attributes ?? []).SelectMany(block => block.Values);
             foreach (var (key, value) in attributeValues.DistinctBy(each => each.Key))
+            {
                 if (key is "standby" or "maintenance")
                 {
                     if (value is "on" or "true" or "yes" or "1") yield return $"at: 20s, {key}: {name}";
                 }
-                else if (!key.StartsWith("master-", StringComparison.Ordinal)) // Simulated agents give their own.
+                else if (!key.StartsWith("master-", StringComparison.Ordinal))
                 {
+                    // Promotion scores (master-*) are left out, because the simulated agents set their own.
                     yield return $"at: 10s, attribute: {{node: {name}, name: {Quoted(key)}, value: {Quoted(value)}}}";
                 }
+            }
 
             if (record is { UnderMaintenance: true }) yield return $"at: 20s, maintenance: {name}";
             if (record is not { InCluster: true }) yield return $"at: 30s, restart: {{node: {name}, down-for: 1d}}";
         }
 
+        // A ticket that is to be revoked is granted only until the time of the events.
         var held = TimeText.Write(EventsAt - TimeSpan.FromSeconds(10));
         foreach (var ticket in input.Tickets.Where(each => each.Granted && !each.Standby))
             yield return $"at: 10s, grant: {{ticket: {ticket.Id}, node: all}}"
@@ -85,6 +93,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
         group placed.Nodes[0] by supposed.Cluster.Groups[service].Id into nodes
         select $"at: 40s, for: 5m, move: {{resource: {nodes.Key}, to: {Name(nodes.First())}}}";
 
+    /// <summary>Returns the steps that inject the hypothetical events, and the step that ends the run.</summary>
     private IEnumerable<string> Events()
     {
         foreach (var node in events.Failed) yield return $"at: {Now}, power-off: {Name(node)}";

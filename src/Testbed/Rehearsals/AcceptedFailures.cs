@@ -6,6 +6,7 @@ namespace Ocf.Cli;
 
 /// <summary>One line of the file that is given to <c>--accept</c>.</summary>
 /// <param name="Reason">Its comment; may be empty.</param>
+/// <param name="Place">The file and line number, for messages.</param>
 internal sealed record Acceptance(FailureLine Line, string Reason, string Place);
 
 /// <summary>The failures that a user knows and has accepted. Only other failures make the rehearsal fail.</summary>
@@ -15,6 +16,7 @@ internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
 
     public IReadOnlyList<Acceptance> All => all;
 
+    /// <summary>Reads a file whose lines have the form <c>SERVICE FAULT OUTCOME # reason</c>.</summary>
     /// <exception cref="CommandFailure">A line is malformed, or names what the cluster does not have.</exception>
     public static AcceptedFailures Read(string path, ClusterConfiguration cluster)
     {
@@ -41,8 +43,10 @@ internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
 
     public bool Covers(FailureLine found) => Covering(found).Any();
 
+    /// <summary>Returns an error message for the words of a line, or null if they are valid.</summary>
     private static string? MistakeIn(string[] words, string[] services, string[] faults) => words switch
     {
+        // A line may name an invariant that random faults violate, such as S1 or L2, instead of a service.
         [['S' or 'L', >= '0' and <= '9', ..], RehearsalSwarm.Name, FailureLine.Unsafe] => null,
         [var service, var fault, var outcome] => Unknown(service, services, "service")
             ?? Unknown(fault, faults, "fault") ?? Unknown(outcome, FailureLine.Outcomes, "outcome"),

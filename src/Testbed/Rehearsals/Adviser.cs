@@ -22,10 +22,12 @@ internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? 
 
     public string Remedy => Describe(Change, Rejected);
 
-    public static string Describe(string? change, IReadOnlyList<string> rejected) =>
-        change is not null ? $"{char.ToUpperInvariant(change[0])}{change[1..]}."
-        : rejected.Count == 0 ? "The rehearsal knows no change to try for this."
-        : $"No tried change helps. Tried: {string.Join(" / ", rejected)}.";
+    public static string Describe(string? change, IReadOnlyList<string> rejected)
+    {
+        if (change is not null) return $"{char.ToUpperInvariant(change[0])}{change[1..]}.";
+        if (rejected.Count == 0) return "The rehearsal knows no change to try for this.";
+        return $"No tried change helps. Tried: {string.Join(" / ", rejected)}.";
+    }
 }
 
 /// <summary>
@@ -43,18 +45,29 @@ internal sealed class Adviser(
 
     private readonly Remedies _remedies = new(cluster, origin);
     private readonly Ownership? _ownership = origin is null ? null : new(origin, cluster);
+
+    // These caches are keyed by Remedy.Key.
     private readonly Dictionary<string, IReadOnlyList<string>> _commands = [];
     private readonly Dictionary<string, RehearsedCluster?> _changed = [];
     private readonly Dictionary<string, bool> _isHarmless = [];
 
-    public List<Advice> Advise() =>
-    [
-        .. ForIdle([.. rows.Where(row => row.WorstOutage is null)]),
-        .. rows.Where(row => row.WorstOutage is not null && (row.HasTrouble || row.Worst > LeastGain))
-            .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, row.WorstOutage?.Broken is null))
-            .SelectMany(same => Advise([.. same])),
-    ];
+    /// <summary>
+    /// Returns advice for the rows whose service never ran, failed, or was down for long. Rows with the same fault and
+    /// cause are handled together, because one remedy may help them all.
+    /// </summary>
+    public List<Advice> Advise()
+    {
+        List<Advice> advice = [.. ForIdle([.. rows.Where(row => row.WorstOutage is null)])];
+        var problems = rows
+            .Where(row => row.WorstOutage is not null && (row.HasTrouble || row.Worst > LeastGain))
+            .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, row.WorstOutage?.Broken is null));
+        advice.AddRange(problems.SelectMany(same => Advise([.. same])));
+        return advice;
+    }
 
+    /// <summary>
+    /// Returns a failure under random faults with its advice: the first harmless remedy with which it no longer occurs.
+    /// </summary>
     public SwarmFailure Advise(SwarmFailure failure)
     {
         var rejected = new List<string>();
@@ -77,8 +90,11 @@ internal sealed class Adviser(
             rejected.Add(remedy.Text);
         }
 
-        return failure with { Remedy = Advice.Describe(
-            change: null, rejected), Whose = _ownership?.Of(failure, remedy: null) };
+        return failure with
+        {
+            Remedy = Advice.Describe(change: null, rejected),
+            Whose = _ownership?.Of(failure, remedy: null),
+        };
     }
 
     /// <summary>Advises on services that never ran. A remedy helps if it makes the service run.</summary>
@@ -105,10 +121,16 @@ internal sealed class Adviser(
         };
     }
 
-    private IReadOnlyList<string> CommandsOf(Remedy remedy) => origin is null ? []
-        : _commands.TryGetValue(remedy.Key, out var known) ? known
-        : _commands[remedy.Key] = new FixCommands(origin).Of(remedy.Fixes);
+    private IReadOnlyList<string> CommandsOf(Remedy remedy)
+    {
+        if (origin is null) return [];
+        if (_commands.TryGetValue(remedy.Key, out var known)) return known;
+        var commands = new FixCommands(origin).Of(remedy.Fixes);
+        _commands[remedy.Key] = commands;
+        return commands;
+    }
 
+    /// <summary>Tries the remedies for rows of one fault, and removes from the list each row that is helped.</summary>
     private IEnumerable<Advice> Advise(List<RehearsalRow> open)
     {
         var rejected = new List<string>();
@@ -116,11 +138,13 @@ internal sealed class Adviser(
         foreach (var remedy in _remedies.For(open).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Key)).ToList())
         {
             if (open.Count == 0 || Apply(remedy) is not { } changed) continue;
+            // Try the worst seed alone first, because a trial with all seeds is expensive.
             var worst = open.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
             var helps = Improved(open, changed, Only(worst), phase: "").Count > 0;
             var isHarmful = helps && !IsHarmless(remedy, changed);
-            var (least, gains) = Narrow(
-                remedy, helps && !isHarmful ? Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}") : []);
+            List<(RehearsalRow Before, RehearsalRow After)> improved = [];
+            if (helps && !isHarmful) improved = Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}");
+            var (least, gains) = Narrow(remedy, improved);
             foreach (var (before, after) in gains)
             {
                 open.Remove(before);
@@ -142,16 +166,26 @@ internal sealed class Adviser(
     private (Remedy Least, List<(RehearsalRow Before, RehearsalRow After)> Gains) Narrow(
         Remedy remedy, List<(RehearsalRow Before, RehearsalRow After)> gains)
     {
+        if (gains.Count == 0) return (remedy, gains);
         var helped = gains.ConvertAll(each => each.Before);
-        foreach (var part in helped.Count == 0 ? [] : _remedies.For(helped))
-            if (part.Fixes.Count < remedy.Fixes.Count && part.Fixes.All(remedy.Fixes.Contains)
-                && part.Fixes.Select(fix => fix.GetType()).ToHashSet()
-                .SetEquals(remedy.Fixes.Select(fix => fix.GetType()))
-                && Apply(part) is { } changed && IsHarmless(part, changed)
-                && Improved(helped, changed, runner.Seeds, $"trying: {part.Text}") is var same
-                && same.Count == gains.Count)
-                return (part, same);
+        foreach (var part in _remedies.For(helped))
+        {
+            if (!IsSmallerVersion(part, remedy)) continue;
+            if (Apply(part) is not { } changed || !IsHarmless(part, changed)) continue;
+            var partGains = Improved(helped, changed, runner.Seeds, $"trying: {part.Text}");
+            if (partGains.Count == gains.Count) return (part, partGains);
+        }
+
         return (remedy, gains);
+    }
+
+    /// <summary>Returns whether a remedy has only some of another one's fixes, but at least one of each type.</summary>
+    private static bool IsSmallerVersion(Remedy part, Remedy remedy)
+    {
+        var isProperSubset = part.Fixes.Count < remedy.Fixes.Count && part.Fixes.All(remedy.Fixes.Contains);
+        if (!isProperSubset) return false;
+        var partTypes = part.Fixes.Select(fix => fix.GetType()).ToHashSet();
+        return partTypes.SetEquals(remedy.Fixes.Select(fix => fix.GetType()));
     }
 
     /// <summary>
@@ -159,15 +193,21 @@ internal sealed class Adviser(
     /// </summary>
     private IEnumerable<Advice> AdviseForSafety(List<RehearsalRow> open)
     {
-        foreach (var remedy in open is [{ WorstOutage.Broken: not null }, ..] ? _remedies.For(open).ToList() : [])
+        var violatesInvariant = open is [{ WorstOutage.Broken: not null }, ..];
+        if (!violatesInvariant) yield break;
+        foreach (var remedy in _remedies.For(open).ToList())
         {
             if (open.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
             foreach (var (before, after) in Trial(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
-                if (after.WorstOutage is { Broken: null } && open.Remove(before))
-                    yield return AdviceOf(before, after, remedy, rejected: []);
+            {
+                if (after.WorstOutage is not { Broken: null }) continue;
+                var wasOpen = open.Remove(before);
+                if (wasOpen) yield return AdviceOf(before, after, remedy, rejected: []);
+            }
         }
     }
 
+    /// <summary>Runs a trial, and returns the rows that became good, or whose downtime shrank enough.</summary>
     private List<(RehearsalRow Before, RehearsalRow After)> Improved(
         List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
@@ -179,6 +219,8 @@ internal sealed class Adviser(
            select each,
     ];
 
+    /// <summary>Rehearses the rows' fault on the changed cluster, and pairs each row with its new result.</summary>
+    /// <param name="phase">The text for the progress line.</param>
     private List<(RehearsalRow Before, RehearsalRow After)> Trial(
         List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
@@ -199,13 +241,28 @@ internal sealed class Adviser(
         if (_isHarmless.TryGetValue(remedy.Key, out var known)) return known;
         var good = rows.Where(row => row.IsGood).Select(row => row.Name).ToHashSet();
         var safe = rows.Where(row => row.WorstOutage?.Broken is null).Select(row => row.Name).ToHashSet();
-        return _isHarmless[remedy.Key] = changed.Running.Count >= cluster.Running.Count
-            && runner.Run(
-                    changed, [.. RehearsedFault.For(changed.Given)], Only(runner.Seeds.All().First()),
-                    $"checking the other faults: {remedy.Text}")
-                .All(row => row.IsGood || !(row.WorstOutage?.Broken is null ? good : safe).Contains(row.Name));
+        var isHarmless = changed.Running.Count >= cluster.Running.Count && SurvivesOtherFaults();
+        _isHarmless[remedy.Key] = isHarmless;
+        return isHarmless;
+
+        bool SurvivesOtherFaults()
+        {
+            var results = runner.Run(
+                changed, [.. RehearsedFault.For(changed.Given)], Only(runner.Seeds.All().First()),
+                $"checking the other faults: {remedy.Text}");
+            return !results.Any(HasRegressed);
+        }
+
+        // A row has regressed if it now violates an invariant and was safe, or else if it is now bad and was good.
+        bool HasRegressed(RehearsalRow row)
+        {
+            if (row.IsGood) return false;
+            var isUnsafe = row.WorstOutage?.Broken is not null;
+            return isUnsafe ? safe.Contains(row.Name) : good.Contains(row.Name);
+        }
     }
 
+    /// <summary>Returns the cluster with the remedy applied, or null if Ocf refuses that configuration.</summary>
     private RehearsedCluster? Apply(Remedy remedy)
     {
         if (_changed.TryGetValue(remedy.Key, out var known)) return known;
@@ -213,7 +270,8 @@ internal sealed class Adviser(
         // A trial repeats the same fault, even if the remedy gives its victim a monitor.
         foreach (var (before, after) in cluster.Services.Zip(changed?.Services ?? []))
             after.VictimIndex = before.VictimIndex;
-        return _changed[remedy.Key] = changed;
+        _changed[remedy.Key] = changed;
+        return changed;
     }
 
     private static SeedSet Only(ulong seed) => new([new SeedRange(seed, Count: 1)]);

@@ -10,6 +10,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
 {
     public IReadOnlyList<string> All() => [.. OfServices(), .. OfAttributes(), .. OfFencing()];
 
+    // In this class, "is [_, ..] names" tests that a list of names, joined into one string, is not empty.
     private IEnumerable<string> OfServices()
     {
         yield return "A service is up while its agents have it started on a node that clients can reach, with all "
@@ -88,19 +89,20 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";
         foreach (var device in given.Fencing)
+        {
             if (device.IsWatchdog)
                 yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
                     + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires. "
                     + "A node that boots and rejoins ends that wait, so a slower boot means more downtime.";
             else if (device.AgentDelay is { Ticks: > 0 } delay)
                 yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
+        }
+
         if (given.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return "An unplugged node cannot use a networked fence device. In a split both sides can.";
         if (given.Fencing.Count(DeviceKinds.IsSupply) > RehearsedFault.MostDevices)
             yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
-        if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster) == default
-            && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
-            && given.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero))
+        if (given.Quorum.TwoNode && HasFenceRaceWithoutDelay())
             yield return "No delay decides the fence race after a split. Real devices may switch off both nodes, "
                 + "even where one survives here.";
         else if (given.Quorum.TwoNode && cluster.Given.Fencing.Any(OutlastsDelays))
@@ -108,15 +110,34 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
                 + "even where one survives here.";
     }
 
-    private bool OutlastsDelays(FencingDevice device) =>
-        device is { LeavesPower: false, IsWatchdog: false, IsKdump: false }
-        && cluster.OffTakes(device) - device.AgentDelay > given.Properties.PriorityFencingDelay
-        + PairLead.Of(cluster.Cluster)
-        + given.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
+    /// <summary>Returns whether the nodes of a pair can power each other off, and neither has a head start.</summary>
+    private bool HasFenceRaceWithoutDelay()
+    {
+        var headStart = given.Properties.PriorityFencingDelay + PairLead.Of(cluster.Cluster);
+        return headStart == default
+            && given.Fencing.Any(CutsPower)
+            && given.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);
+    }
 
+    /// <summary>Returns whether powering a node off takes longer than the longest head start of either node.</summary>
+    private bool OutlastsDelays(FencingDevice device)
+    {
+        if (!CutsPower(device)) return false;
+        var switchingTime = cluster.OffTakes(device) - device.AgentDelay;
+        var headStart = given.Properties.PriorityFencingDelay
+            + PairLead.Of(cluster.Cluster)
+            + given.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
+        return switchingTime > headStart;
+    }
+
+    private static bool CutsPower(FencingDevice device) =>
+        device is { LeavesPower: false, IsWatchdog: false, IsKdump: false };
+
+    /// <summary>Returns whether the simulator models the replicated data of the resource.</summary>
     private static bool HasModelOfData(Resource resource) =>
         resource.IsDatabase || resource.Parameters.Any(UnsafeSetting.IsAsynchronous);
 
+    /// <summary>Returns whether the resource belongs to a group that consists only of IP addresses.</summary>
     private bool IsAddress(string id) =>
         given.FindGroupWith(id) is >= 0 and var group && given.Groups[group].Members.All(member => member.IsAddress);
 

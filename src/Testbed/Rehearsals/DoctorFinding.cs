@@ -18,6 +18,8 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
     /// </summary>
     public static IEnumerable<DoctorFinding> In(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
     {
+        // Index the XML elements by position, to find the one that a finding points at. A finding has the column of
+        // the "<", and XML's line information that of the name after it.
         var elements = origin.Files.Whole.Descendants()
             .ToLookup(each => (cib.Path, ((IXmlLineInfo)each).LineNumber, ((IXmlLineInfo)each).LinePosition - 1));
         return from finding in ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new NoAgents())
@@ -28,6 +30,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                    place is null ? [] : CommandsOf(finding.Kind, place, origin));
     }
 
+    /// <summary>Decides whether a finding affects only Pacemaker, or would also affect the cluster on Ocf.</summary>
     private static Attribution OwnerOf(string kind, XElement? place, PacemakerOrigin origin) => kind switch
     {
         _ when origin.HasLeftOut => new(FindingOwner.Undecided, PacemakerOrigin.WhyLeftOut),
@@ -51,6 +54,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
     {
         var script = new PacemakerScript(origin);
         var cluster = origin.Cluster;
+        // For an operation or an attribute, the grandparent is the resource or section that it belongs to.
         var owner = place.Parent?.Parent ?? place;
         var first = cluster.MemberNodes.Lowest;
         switch (kind)
@@ -60,11 +64,13 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                     ? [new Fix.EnableFencing()]
                     : [new Fix.AddPowerSwitch(), new Fix.EnableFencing()]);
             case "fence-race":
-                return new FixCommands(origin).Of(cluster.LevelsOf(first).SelectMany(level => level.Devices)
-                    .Where(each => !each.IsKdump).Take(1)
-                    .Select(each => new Fix.Delay(
-                    each.Id, first,
-                    each.LongestDelay + (each.IsPoisonPill ? each.Timeout / 3 : Remedies.DefaultDelay))));
+                // Delay the first device that fences the first node, so that this node wins the race.
+                var devices = cluster.LevelsOf(first).SelectMany(level => level.Devices).Where(each => !each.IsKdump);
+                var delays = devices.Take(1).Select(each => new Fix.Delay(
+                    each.Id,
+                    first,
+                    each.LongestDelay + (each.IsPoisonPill ? each.Timeout / 3 : Remedies.DefaultDelay)));
+                return new FixCommands(origin).Of(delays);
             case "leftover-move":
                 script.Clear(Text(place, "rsc"));
                 break;

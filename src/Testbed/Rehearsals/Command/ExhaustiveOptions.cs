@@ -49,6 +49,7 @@ internal sealed class ExhaustiveOptions
 
     public int Jobs(ParseResult parsed) => parsed.GetValue(_jobs) ?? Environment.ProcessorCount;
 
+    /// <summary>Runs the exhaustive rehearsal, or this shard of it.</summary>
     /// <exception cref="CommandFailure">No service runs, or the cluster is too large.</exception>
     public FaultMatrix Search(
         ParseResult parsed, RehearsedInput input, KnownTimes known, SeedSet seeds, double? minutes, Terminal terminal,
@@ -58,22 +59,28 @@ internal sealed class ExhaustiveOptions
         if (cluster.Running.Count == 0)
             throw new CommandFailure(
                 ExitCode.Usage, "no service runs even without a fault; a rehearsal without --exhaustive says why");
-        var given = input.Source.Cluster;
-        var unfenceable = given.AllNodes.Where(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
-        string[] assumptions =
-        [
-            .. given.Properties.FencingEnabled && unfenceable.Length > 0
-                ? [$"No device can fence {Rehearsal.List(unfenceable)}, so what runs there is not recovered."]
-                : Array.Empty<string>(),
-            .. cluster.Services.Except(cluster.Running).Select(each => $"{each.Id} does not run even without a fault."),
-            .. input.Source.Remarks.Where(each => each.IsAssumption).Select(each => $"Of the import: {each.What}."),
-            .. input.Source.Remarks.Count > 0
-                ? [$"The import has {Words.Count(input.Source.Remarks.Count, "remark")}, which 'ocf import' prints."]
-                : Array.Empty<string>(),
-            .. new Assumptions(given, cluster).All(),
-        ];
+        var assumptions = ListAssumptions(input, cluster);
         var space = new SearchSpace(cluster, parsed.GetValue(_faults) ?? DefaultFaults, parsed.GetValue(_full));
-        return new ExhaustiveSearch(space, seeds, minutes is { } most ? TimeSpan.FromMinutes(most) : null, stop)
-            .Run(assumptions, parsed.GetValue(_shard) ?? Shard.Whole, Jobs(parsed), terminal);
+        TimeSpan? timeLimit = minutes is { } most ? TimeSpan.FromMinutes(most) : null;
+        var search = new ExhaustiveSearch(space, seeds, timeLimit, stop);
+        return search.Run(assumptions, parsed.GetValue(_shard) ?? Shard.Whole, Jobs(parsed), terminal);
+    }
+
+    /// <summary>Returns the sentences of the report that qualify its results.</summary>
+    private static string[] ListAssumptions(RehearsedInput input, RehearsedCluster cluster)
+    {
+        var given = input.Source.Cluster;
+        var remarks = input.Source.Remarks;
+        var assumptions = new List<string>();
+        var unfenceable = given.AllNodes.Where(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
+        if (given.Properties.FencingEnabled && unfenceable.Length > 0)
+            assumptions.Add($"No device can fence {Rehearsal.List(unfenceable)}, so what runs there is not recovered.");
+        assumptions.AddRange(
+            cluster.Services.Except(cluster.Running).Select(each => $"{each.Id} does not run even without a fault."));
+        assumptions.AddRange(remarks.Where(each => each.IsAssumption).Select(each => $"Of the import: {each.What}."));
+        if (remarks.Count > 0)
+            assumptions.Add($"The import has {Words.Count(remarks.Count, "remark")}, which 'ocf import' prints.");
+        assumptions.AddRange(new Assumptions(given, cluster).All());
+        return [.. assumptions];
     }
 }

@@ -84,15 +84,19 @@ internal static class RehearseCommand
         return files;
     }
 
-    private static SeedSet DefaultSeeds(int resources) =>
-        new([new SeedRange(
-            First: 1, (ulong)Math.Clamp(DefaultRuns * DefaultResources / resources, FewestRuns, DefaultRuns))]);
+    private static SeedSet DefaultSeeds(int resources)
+    {
+        var count = Math.Clamp(DefaultRuns * DefaultResources / resources, FewestRuns, DefaultRuns);
+        return new SeedSet([new SeedRange(First: 1, (ulong)count)]);
+    }
 
+    /// <summary>Reads the measured durations of agents and fence devices from the files, if any are given.</summary>
     private static KnownTimes ReadTimes(string? agents, string? devices, ImportedCluster source, Terminal terminal) =>
         new(
             agents is null ? new() : AgentMeasureCommand.ReadModels(agents, terminal),
             devices is null ? new() : DeviceMeasureCommand.ReadModels(devices, terminal), source.History)
         {
+            // The import makes a remark about SBD's "msgwait" if it had to estimate that wait.
             IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
         };
 }

@@ -77,6 +77,7 @@ internal sealed class ReportOptions(Terminal terminal)
     public AcceptedFailures ReadAccepted(ParseResult parsed, ClusterConfiguration cluster) =>
         parsed.GetValue(_accept) is { } path ? AcceptedFailures.Read(path, cluster) : new(all: []);
 
+    /// <summary>Saves the results folder if one is given, and prints the report in the chosen format.</summary>
     public void Write(ParseResult parsed, RehearsalReport report, RehearsalRunner runner, CancellationToken stop)
     {
         var folder = parsed.GetValue(_folder);
@@ -84,9 +85,20 @@ internal sealed class ReportOptions(Terminal terminal)
         var charts = folder is not null || format == "html" ? OutageChart.AllOf(report, runner) : [];
         var timelines = parsed.GetValue(_timelines) ?? DefaultTimelines;
         if (folder is not null) new RehearsalFolder(folder, report, runner).Save(charts, timelines, stop);
-        if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(report, stream));
-        else if (format == "html") new RehearsalPage(report, charts, files: [], terminal.Output).Write();
-        else if (format == "text") new RehearsalText(report, terminal).Write(folder);
-        else foreach (var line in report.Unaccepted) terminal.Output.WriteLine(line);
+        switch (format)
+        {
+            case "json":
+                terminal.WriteBytes(stream => RehearsalJson.Write(report, stream));
+                break;
+            case "html":
+                new RehearsalPage(report, charts, files: [], terminal.Output).Write();
+                break;
+            case "text":
+                new RehearsalText(report, terminal).Write(folder);
+                break;
+            default: // "failures"
+                foreach (var line in report.Unaccepted) terminal.Output.WriteLine(line);
+                break;
+        }
     }
 }
