@@ -15,33 +15,39 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 {
     private readonly ServerPrograms _programs = new(paths);
 
+    /// <summary>The major version of the installed programs. The first read throws if they are unsuitable.</summary>
     private int? Version => field ??= paths.CheckPrograms(context.Options.Version);
 
+    /// <summary>Whether a rebuild, a restore or an upgrade of the data has begun and not finished.</summary>
     private bool IsUnfinished => RebuildMark.Read(paths) is not null || ReplacementMark.Read(paths) is not null;
 
+    /// <summary>Whether the data directory has a database, other than a freshly created one.</summary>
     private bool IsUsed => paths.HasData && !new DataFolder(paths).IsPristine;
 
     /// <summary>The parameter <c>waldir</c>, or null if it is unset or <c>pg_wal</c> already points there.</summary>
-    private string? UnlinkedWal => context.Options.Wal is { } folder
-        && (!Directory.Exists(folder) || Libc.IdentityOf(folder) != Libc.IdentityOf(paths.Wal))
-        && new DirectoryInfo(paths.Wal).LinkTarget != folder
-            ? folder
-            : null;
+    private string? UnlinkedWal
+    {
+        get
+        {
+            if (context.Options.Wal is not { } folder) return null;
+            var isSameFolder = Directory.Exists(folder) && Libc.IdentityOf(folder) == Libc.IdentityOf(paths.Wal);
+            var isLinked = isSameFolder || new DirectoryInfo(paths.Wal).LinkTarget == folder;
+            return isLinked ? null : folder;
+        }
+    }
 
     /// <summary>Checks that a copy can start on this node, and throws if not. Changes nothing.</summary>
     public void Check()
     {
+        // Reading the version checks the installed programs.
         _ = Version;
         if (context.Options.Config is not null && paths.ConfigFolder != paths.Data && !File.Exists(paths.Config))
             throw Refusal($"{paths.Config} is missing: create it, or correct 'config'");
-        if (ServerProcess.KeepersOf(context.Resource).Values.FirstOrDefault(it => it != paths.Data) is { } used)
-            CheckMove(paths with { Data = used });
+        var runningData = ServerProcess.KeepersOf(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
+        if (runningData is not null) CheckMove(paths with { Data = runningData });
         if (IsUnfinished) return;
         if (paths.HasData) CheckData();
-        else if (ServerFiles.EntriesOf(paths.Data)
-            .FirstOrDefault(each => !OwnedFiles.MayPrecedeData(each)) is { } entry)
-            throw Refusal(
-                $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
+        else CheckDataFolderIsEmpty();
         // Skip a running server that has no owner: it may be a package's unused one, which shows only once it is
         // stopped.
         if (UnlinkedWal is { } folder && IsUsed && (paths.Owner != "" || new Postmaster(paths).Id is null))
@@ -67,6 +73,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (Directory.Exists(paths.Home)) ServerFiles.WriteIfChanged(tried, text);
     }
 
+    /// <summary>
+    /// Records this resource as the owner of the data directory, and stops a server that somebody else has started.
+    /// </summary>
     public void TakeOver()
     {
         if (new KeeperProcess(paths).HasProcesses)
@@ -81,8 +90,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 
         DurableFile.Replace(paths.OwnerFile, Encoding.UTF8.GetBytes(context.Resource + "\n"));
         // Switch to manual startup. Otherwise Debian would start the server at the next boot.
-        if (Path.Combine(paths.ConfigFolder, "start.conf") is var start && File.Exists(start))
-            ServerFiles.Edit(start, text => Automatic().Replace(text, "manual"));
+        var start = Path.Combine(paths.ConfigFolder, "start.conf");
+        if (File.Exists(start)) ServerFiles.Edit(start, text => Automatic().Replace(text, "manual"));
         new Postmaster(paths).Stop(context.CleanStop);
         if (UnlinkedWal is { } folder && !IsUnfinished) LinkWal(folder);
     }
@@ -124,17 +133,33 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// <param name="running">The paths at which this node's copy currently runs.</param>
     private void CheckMove(ServerPaths running)
     {
+        // An upgrade, or the undoing of one, has permitted the move to this version.
         if (ServerFiles.Peek(running.PermitFile) == $"{Version}") return;
-        if (running.HasData && ServerPaths.VersionIn(running.Data) is var now && now != Version)
-            throw Refusal($"this database has version {now}: change that by 'ocf database upgrade' or 'undo-upgrade'");
+        if (running.HasData)
+        {
+            var now = ServerPaths.VersionIn(running.Data);
+            if (now != Version)
+                throw Refusal(
+                    $"this database has version {now}: change that by 'ocf database upgrade' or 'undo-upgrade'");
+        }
+
         if (!IsUnfinished && !IsUsed)
             throw Refusal($"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
                 + $"{running.Data}: correct 'pgdata' or 'user', or disable the resource and move its data first");
     }
 
+    private void CheckDataFolderIsEmpty()
+    {
+        var entry = ServerFiles.EntriesOf(paths.Data).FirstOrDefault(each => !OwnedFiles.MayPrecedeData(each));
+        if (entry is not null)
+            throw Refusal(
+                $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
+    }
+
     private void CheckData()
     {
-        if (ServerPaths.VersionIn(paths.Data) is var made && made != Version)
+        var made = ServerPaths.VersionIn(paths.Data);
+        if (made != Version)
             throw Refusal($"{paths.Data} is of PostgreSQL {made}, and the programs of {Version}: set 'version'");
         if (File.Exists(paths.InData("recovery.signal")))
             throw Refusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
@@ -146,11 +171,12 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             CheckWalLevelStays();
         }
 
-        // A second version's package takes the next port. Skip the check if an upgrade will replace that setting, even
-        // on a node that was away.
+        // The package of a second major version is configured with the next free port. That is no error if an upgrade
+        // will replace the setting, which it does even on a node that was down meanwhile.
         var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !IsUsed);
-        if (context.Parameter("port") is null && File.Exists(paths.Config) && !awaitsUpgrade
-            && _programs.ReadSetting("port", settings.Usable) is var port && port != context.Options.Port)
+        if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
+        var port = _programs.ReadSetting("port", settings.Usable);
+        if (port != context.Options.Port)
             throw Refusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
     }
 
@@ -162,7 +188,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         if (!File.Exists(paths.Config))
             throw Refusal($"{paths.Data} has a database, and no postgresql.conf is found for it: set 'config'");
-        if (_programs.ReadSetting("hba_file", paths.Config) is var rules && !File.Exists(rules))
+        var rules = _programs.ReadSetting("hba_file", paths.Config);
+        if (!File.Exists(rules))
             throw Refusal($"{rules} is missing: create it, or set hba_file in {paths.Config}");
     }
 

@@ -15,6 +15,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>The last write of each key, with the <see cref="Stopwatch"/> timestamp at which it was sent.</summary>
     private readonly Dictionary<string, (Task Sent, string Value, ulong? Revision, long At)> _writes = [];
 
     /// <summary>The database's replicated state, or null until the node has shown that its state is current.</summary>
@@ -22,9 +23,12 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
 
     public Membership Membership { get; private set; } = Membership.Unknown;
 
+    /// <summary>The login with which the copies connect to each other, or null until its password is known.</summary>
     public ReplicationLogin? Login { get; private set; }
 
-    /// <summary>See <see cref="ReplicationSlots.AdvanceOnPrimary"/>.</summary>
+    /// <summary>
+    /// The position from which the standbys must keep WAL. See <see cref="ReplicationSlots.AdvanceOnPrimary"/>.
+    /// </summary>
     public string KeptFrom { get; private set; } = "";
 
     /// <summary>The primary's <see cref="ArchivedRange"/>.</summary>
@@ -52,6 +56,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         await cluster.State.TrySetAsync(key, report.AfterStop().ToText(), entry.Revision, limit.Token);
     }
 
+    /// <summary>Starts the background watches, which run until the process ends.</summary>
     public void Begin()
     {
         _ = RepeatAsync(WatchStateAsync);
@@ -72,9 +77,13 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <param name="revision">The revision that the entry must have, or null for any.</param>
     public bool TryWrite(string key, string value, ulong? revision = null)
     {
-        if (_writes.TryGetValue(key, out var last) && (!last.Sent.IsCompleted
-            || ((last.Value, last.Revision) == (value, revision) && Stopwatch.GetElapsedTime(last.At) < Pause)))
-            return false;
+        if (_writes.TryGetValue(key, out var last))
+        {
+            if (!last.Sent.IsCompleted) return false;
+            var isSameWrite = last.Value == value && last.Revision == revision;
+            if (isSameWrite && Stopwatch.GetElapsedTime(last.At) < Pause) return false;
+        }
+
         Task sent = revision is { } expected
             ? cluster.State.TrySetAsync(key, value, expected)
             : cluster.State.SetAsync(key, value);
@@ -100,9 +109,14 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         if (position != KeptFrom) TryWrite(Own + ClusterEntry.KeptFrom, position);
     }
 
+    /// <summary>Runs the watch forever, and restarts it after a pause whenever it ends or fails.</summary>
     private static async Task RepeatAsync(Func<Task> watch)
     {
-        for (; ; await Task.Delay(Pause)) await watch().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        while (true)
+        {
+            await watch().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(Pause);
+        }
     }
 
     /// <summary>
@@ -137,6 +151,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         }
     }
 
+    /// <summary>Watches the private entries, and creates the replication password if it is missing.</summary>
     private async Task WatchOwnAsync()
     {
         var key = Own + "password";

@@ -13,7 +13,11 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class Keeper : IDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), OpenTime = TimeSpan.FromSeconds(1);
+    /// <summary>The longest wait between two rounds.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>How long after a step a server that has nothing to replay is expected to accept sessions.</summary>
+    private static readonly TimeSpan OpenTime = TimeSpan.FromSeconds(1);
 
     private readonly AutoResetEvent _wakeUp = new(false);
     private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
@@ -29,7 +33,11 @@ internal sealed class Keeper : IDisposable
     private readonly ElectionProgress _election = new();
     private ReplicationLogin? _login;
     private string _loggedFault = "";
+
+    /// <summary>Whether the cluster has this copy's report and its server has finished starting.</summary>
     private bool _isSettled;
+
+    /// <summary>The number of reload actions that this round takes into account.</summary>
     private int _reloads;
 
     private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
@@ -90,7 +98,8 @@ internal sealed class Keeper : IDisposable
     {
         _cluster.Begin();
         _goal.Listen();
-        for (var sinceRound = Stopwatch.StartNew(); ;)
+        var sinceRound = Stopwatch.StartNew();
+        while (true)
         {
             try
             {
@@ -124,8 +133,9 @@ internal sealed class Keeper : IDisposable
         if (state is not null) ApplyClusterState(state);
         var before = _reloads;
         _reloads = _goal.Reloads;
-        _upkeep.IsDue |= _reloads != before;
-        var ((local, details), context) = (Observe(), _goal.Context);
+        if (_reloads != before) _upkeep.IsDue = true;
+        var (local, details) = Observe();
+        var context = _goal.Context;
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
             context.Settings, _self, context.NodesWhere(_ => true),
@@ -153,11 +163,18 @@ internal sealed class Keeper : IDisposable
             return TimeSpan.Zero;
         }
 
-        // Poll quickly right after a step, when most waits end, and back off so that a long replay is not queried
-        // constantly.
-        var isUrgent = isStarting || step is CopyStep.Wait { IsUrgent: true };
-        return TimeSpan.FromMilliseconds(
-            Math.Clamp(_sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4), 5, Pause.TotalMilliseconds));
+        return PollDelay(isUrgent: isStarting || step is CopyStep.Wait { IsUrgent: true });
+    }
+
+    /// <summary>
+    /// Returns a fraction of the time since the last step. The keeper thus polls quickly right after a step, when most
+    /// waits end, and backs off so that a long replay is not queried constantly.
+    /// </summary>
+    private TimeSpan PollDelay(bool isUrgent)
+    {
+        const int minMilliseconds = 5;
+        var milliseconds = _sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4);
+        return TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, minMilliseconds, Pause.TotalMilliseconds));
     }
 
     /// <summary>Applies the parts of the replicated state that need no decision by the rules.</summary>
@@ -168,10 +185,15 @@ internal sealed class Keeper : IDisposable
         _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
         var hasSlots = state.Serving?.Copy.Facts?.HasFailoverSlots
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
-        _server.Successors = hasSlots
-            ? record.Rule.Awaited.Concat(record.Near).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node)
-                .Where(node => record.Primary?.Node == _self && !IsNeverSync(node))
-            : null;
+        _server.Successors = hasSlots ? FindSuccessors(record) : null;
+    }
+
+    /// <summary>Returns the standbys that could take over from this node; none unless it is the primary.</summary>
+    private NodeSet FindSuccessors(DatabaseRecord record)
+    {
+        var standbys = record.Rule.Awaited.Concat(record.Near);
+        var candidates = standbys.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
+        return candidates.Where(node => record.Primary?.Node == _self && !IsNeverSync(node));
 
         bool IsNeverSync(NodeId node) => _goal.Context.NodesWhere(_goal.Context.Settings.IsNeverSync).Contains(node);
     }
@@ -291,14 +313,16 @@ internal sealed class Keeper : IDisposable
         _goal.OnPromoted();
     }
 
-    private UpstreamServer ServerOn(NodeId node, CopyInput input) => new(
-        ReplicationLogin.ConnectionTo(
-            Array.Find(_goal.Context.Nodes, each => each.Id == node)
-            ?? throw new IOException("the node of the primary is not among the 'nodes' of this database"),
-            _goal.Context.Options, _paths),
-        input.Local.Data == CopyData.Whole && input.State?.Record.IsForeign(input.Local) != true
-            ? input.Local.System
-            : input.State?.Record.System ?? 0);
+    /// <summary>Returns the server on that node, with the system identifier that it is expected to have.</summary>
+    private UpstreamServer ServerOn(NodeId node, CopyInput input)
+    {
+        var copyNode = Array.Find(_goal.Context.Nodes, each => each.Id == node)
+            ?? throw new IOException("the node of the primary is not among the 'nodes' of this database");
+        var connection = ReplicationLogin.ConnectionTo(copyNode, _goal.Context.Options, _paths);
+        var hasOwnData = input.Local.Data == CopyData.Whole && input.State?.Record.IsForeign(input.Local) != true;
+        var system = hasOwnData ? input.Local.System : input.State?.Record.System ?? 0;
+        return new UpstreamServer(connection, system);
+    }
 
     private void Log(string fault)
     {

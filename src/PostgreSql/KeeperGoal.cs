@@ -24,8 +24,13 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
 
     private readonly object _gate = new();
     private readonly Stopwatch _age = new(), _sinceRound = new();
+
+    /// <summary>The random id of the promotion that is requested or has succeeded; zero if there is none.</summary>
     private ulong _attempt;
+
     private int _reloads;
+
+    /// <summary>What the keeper saw at the beginning of its last round.</summary>
     private (ulong Attempt, ServerState Server, bool IsSettled) _round;
 
     /// <summary>The context that the last action sent.</summary>
@@ -47,14 +52,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
         File.Delete(KeeperProcess.SocketName);
         UnixListenerAddress.Bind(listener, KeeperProcess.SocketName);
         listener.Listen();
-        new Thread(() =>
-        {
-            while (true)
-            {
-                var action = new NetworkStream(listener.Accept(), ownsSocket: true);
-                _ = Background.Run(() => Serve(action), action.Dispose);
-            }
-        }) { IsBackground = true }.Start();
+        new Thread(() => AcceptActions(listener)) { IsBackground = true }.Start();
     }
 
     /// <summary>
@@ -78,6 +76,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
         lock (_gate) _age.Restart();
     }
 
+    /// <summary>Ends that promotion attempt as failed, unless it has already ended.</summary>
     public void Decline(ulong attempt)
     {
         lock (_gate)
@@ -85,6 +84,16 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
                 _attempt = 0;
     }
 
+    private void AcceptActions(Socket listener)
+    {
+        while (true)
+        {
+            var connection = new NetworkStream(listener.Accept(), ownsSocket: true);
+            _ = Background.Run(() => Serve(connection), connection.Dispose);
+        }
+    }
+
+    /// <summary>Reads an action's name and environment variables, and replies with the action's exit code.</summary>
     private int Serve(NetworkStream action)
     {
         var words = new BinaryReader(action).ReadString().Split('\0');
@@ -100,12 +109,12 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
         return code;
     }
 
+    /// <summary>Performs the action and returns its exit code. The caller holds the lock.</summary>
     private int Answer(string action, Socket caller)
     {
+        var seemsHung = _attempt != 0 && _round.Server == ServerState.Primary && _sinceRound.Elapsed > RoundTimeout;
         // Wait briefly for a round before reporting a hang, in case the machine was only suspended.
-        if (_attempt != 0 && _round.Server == ServerState.Primary && _sinceRound.Elapsed > RoundTimeout
-            && !System.Threading.Monitor.Wait(_gate, StartTimeout))
-            return KeeperProcess.Hangs;
+        if (seemsHung && !System.Threading.Monitor.Wait(_gate, StartTimeout)) return KeeperProcess.Hangs;
         switch (action)
         {
             case "start":
@@ -124,6 +133,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
                 WaitUntil(() => !MayBePrimary);
                 return 0;
             default:
+                // Any other action is a monitor.
                 return (int)(_attempt != 0 || MayBePrimary ? InstanceState.Promoted : InstanceState.Running);
         }
     }
@@ -136,9 +146,12 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
     {
         if (_attempt == 0) _age.Restart();
         PromotionTimeout = Context.ActionTimeout;
-        var own = _attempt = _attempt != 0 ? _attempt : (ulong)Random.Shared.NextInt64(1, long.MaxValue);
+        if (_attempt == 0) _attempt = (ulong)Random.Shared.NextInt64(1, long.MaxValue);
+        var own = _attempt;
+        // The caller sends nothing more, so its socket becomes readable only when it is closed.
         WaitUntil(() => _attempt != own || HasWon() || caller.Poll(0, SelectMode.SelectRead));
         if (!HasWon()) Decline(own);
+        // After a failed attempt, wait until the keeper has seen that and runs no primary.
         WaitUntil(() => _attempt != 0 || !MayBePrimary);
         return _attempt == own;
 

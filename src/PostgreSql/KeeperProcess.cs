@@ -26,6 +26,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// <summary>The file that records why the last keeper exited by itself.</summary>
     public string FailureFile => paths.InHome("failure");
 
+    /// <summary>Whether the keeper or any program that it has started is still running.</summary>
     public bool HasProcesses
     {
         get
@@ -40,12 +41,19 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// Whether the lock file can be opened. Root may have taken ownership of it, and a stop that failed for that reason
     /// would get the node fenced.
     /// </summary>
-    private bool IsLockUsable =>
-        Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec) is >= 0 and var file && Libc.Close(file) == 0;
+    private bool IsLockUsable
+    {
+        get
+        {
+            var file = Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec);
+            return file >= 0 && Libc.Close(file) == 0;
+        }
+    }
 
     /// <summary>
     /// Spawns the keeper. Call this as the agent's original user, so that the keeper can connect to the node.
     /// </summary>
+    /// <param name="held">The lock from <see cref="Reserve"/>, which the keeper inherits.</param>
     public void Begin(string resource, SafeFileHandle log, SafeFileHandle held)
     {
         using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
@@ -99,16 +107,21 @@ internal sealed class KeeperProcess(ServerPaths paths)
     /// </summary>
     public void Kill()
     {
-        for (; HasProcesses; Thread.Sleep(5))
+        while (HasProcesses)
         {
-            var session = ServerOptions.NumberOf(ServerFiles.Peek(LockFile).Trim())
-                ?? ServerProcess.KeepersOf(paths.Owner).Where(each => each.Value == paths.Data)
-                    .Max(each => (int?)each.Key);
-            ProcessEntry.Signal(
-                ProcessEntry.All().Where(each => each.Session == session).Select(each => each.Id), ProcessEntry.Kill);
+            // The id of the keeper's session is its own process id.
+            var session = ServerOptions.NumberOf(ServerFiles.Peek(LockFile).Trim()) ?? FindKeeperId();
+            var members = ProcessEntry.All().Where(each => each.Session == session).Select(each => each.Id);
+            ProcessEntry.Signal(members, ProcessEntry.Kill);
+            Thread.Sleep(5);
         }
     }
 
+    /// <summary>Searches the running processes for the keeper of this data directory; null if there is none.</summary>
+    private int? FindKeeperId() =>
+        ServerProcess.KeepersOf(paths.Owner).Where(each => each.Value == paths.Data).Max(each => (int?)each.Key);
+
+    /// <summary>Locks the pid file and returns its handle; null if another process holds the lock.</summary>
     private SafeFileHandle? TryLock()
     {
         var file = Libc.Open(LockFile, Libc.ReadAndWrite | Libc.CloseOnExec);

@@ -11,7 +11,7 @@ namespace Ocf.PostgreSql;
 /// <param name="wake">Called on any thread when there is something new to observe.</param>
 internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
 {
-    /// <summary>Fetches are retried this often, so that a brief archive outage does not force a new copy.</summary>
+    /// <summary>The number of fetch attempts, so that a brief archive outage does not force a new copy.</summary>
     private const int FetchAttempts = 4;
 
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
@@ -21,18 +21,30 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private readonly OriginNote _origin = new(paths);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
     private DataFolder _data = new(paths);
+
+    /// <summary>The state of the data when it was last inspected on disk.</summary>
     private LocalCopy _stored = LocalCopy.Empty;
+
     private StandbyRole? _standby;
     private PrimaryRole? _primary;
     private UpstreamCheck? _check;
+
+    /// <summary>The job that replaces or repairs the data, and the one that fetches WAL for a standby.</summary>
     private RunningJob? _job, _fetch;
+
     private NodeId? _upstream;
     private FollowObstacle _obstacle;
+
+    /// <summary>The end of this copy's WAL and the LSN at which it left the upstream's history, if it has.</summary>
     private (WalPosition End, ulong Fork)? _divergence;
+
     private TimeSpan _pause;
     private int _kills, _failedFetches;
     private ulong _startedIn;
+
+    /// <summary>The cached value of <see cref="LocalCopy.CanResume"/>; null if it must be computed again.</summary>
     private bool? _canResume;
+
     private string _jobFault = "", _checkFault = "";
     private bool _hasStreamed, _hasFailedToStream, _hasTriedBackup;
 
@@ -44,26 +56,21 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Whether a job has failed recently, so that the next one must wait.</summary>
     public bool IsPausing => _sinceFailure.Elapsed < _pause;
 
+    /// <summary>Collects the results of finished jobs, and returns the current state of the copy.</summary>
     public (LocalCopy Copy, CopyDetails Details) Observe()
     {
         if (_job is { Work.IsCompleted: true }) EndJob();
         if (_fetch is { Work.IsCompleted: true }) EndFetch();
-        var (copy, details) = _job is { } job
-            ? (new LocalCopy(
-                Streams: [], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent), new CopyDetails())
-            : server.IsStarted ? ObserveServer()
-            : ObserveData();
+        var (copy, details) = ObserveJobOrCopy();
         if (copy.IsStreaming)
         {
             _jobFault = "";
             _hasStreamed = true;
             _hasFailedToStream = false;
-        }
-        if (copy.IsStreaming)
-        {
             _failedFetches = 0;
             _hasTriedBackup = false;
         }
+
         if (copy.IsStreaming || _primary is not null)
         {
             _kills = 0;
@@ -71,11 +78,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
 
         _checkFault = _check?.Fault ?? _checkFault;
-        string[] faults =
-        [
-            copy is { Data: CopyData.Partial, IsIncomplete: false } ? _jobFault : "", copy.Fault, _checkFault,
-            _jobFault, _hasFailedToStream && details.IsAttached ? $"it does not stream; see {paths.Log}" : "",
-        ];
+        var isLeftPartial = copy is { Data: CopyData.Partial, IsIncomplete: false };
+        var streamFault = _hasFailedToStream && details.IsAttached ? $"it does not stream; see {paths.Log}" : "";
+        // Only the first fault is reported. If a job has left the data partial, its error explains the most.
+        string[] faults = [isLeftPartial ? _jobFault : "", copy.Fault, _checkFault, _jobFault, streamFault];
         copy = copy with
         {
             Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
@@ -100,6 +106,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void Renew() => _data.RenewId();
 
+    /// <summary>Starts the server as a standby without an upstream.</summary>
     /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
     public void Start(ulong round)
     {
@@ -129,6 +136,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _kills++;
     }
 
+    /// <summary>Chooses the node to follow. Streaming begins only with <see cref="Attach"/>, after a check.</summary>
     public void Follow(NodeId node)
     {
         Detach();
@@ -153,12 +161,14 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void Reattach(UpstreamServer upstream) => server.Reattach(upstream.StreamFor(new(self, _stored.Id)));
 
+    /// <summary>Records why this copy cannot follow its upstream.</summary>
     public void Reject(CopyStep.Reject step, WalPosition end)
     {
         _obstacle = step.Obstacle;
         _divergence = step.Fork is { } fork ? (end, fork) : null;
     }
 
+    /// <summary>Stops following the upstream, and cancels any job, fetch or check.</summary>
     public void Detach()
     {
         _job?.Cancellation.Cancel();
@@ -172,6 +182,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         server.Detach();
     }
 
+    /// <summary>Starts a background job that rewinds this copy or replaces it with a new one.</summary>
     /// <param name="previous">Where the database ran before its last upgrade.</param>
     public void Begin(
         CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? previous = null)
@@ -203,6 +214,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         });
     }
 
+    /// <summary>Starts a background job that fetches the WAL after that position from the archive.</summary>
     public void Fetch(UpstreamServer upstream, WalPosition end)
     {
         EndCheck();
@@ -214,6 +226,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         });
     }
 
+    /// <summary>Starts the background job of a restore or an upgrade.</summary>
     public void Replace(ProcedureFacts facts)
     {
         Detach();
@@ -223,7 +236,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         Procedures.Watch(facts.Procedure.Round, _job.Work);
     }
 
-    /// <summary>Ends a replacement, with the new data or with the former.</summary>
+    /// <summary>Ends a replacement, by keeping the new data or by putting the previous data back.</summary>
     public void EndReplacement(bool isAdopted)
     {
         if (isAdopted) ReplacementMark.Adopt(paths);
@@ -244,6 +257,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _wal.SkipTimelines(end.Timeline, timeline);
         server.Promote();
         var history = _wal.HistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
+        // The new timeline must have the expected number, and must contain all WAL that the standby had.
         if (history.End.Timeline != timeline || history.Ends is not [.., var fork, _] || fork.Lsn < end.Lsn)
             throw new IOException($"the server has not begun timeline {timeline} at {CopyWords.Lsn(end.Lsn)}");
         _primary = new PrimaryRole(server, history);
@@ -252,6 +266,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _hasFailedToStream = false;
     }
 
+    /// <summary>Restarts a cleanly stopped primary directly as the primary, on the same timeline.</summary>
     public void Resume(SyncRule rule)
     {
         Detach();
@@ -273,11 +288,26 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _check = null;
     }
 
-    private string ServerFault =>
-        server.OwnSettings.Error is not "" and var error ? $"its configuration does not load, so fix this: {error}"
-        : server.IgnoresReloads ? $"the server does not reload its settings: fix the error that {paths.Log} names"
-        : server.Sessions.Refusal is not "" and var refusal ? $"it admits no session: {refusal}"
-        : "";
+    /// <summary>Describes a problem with the server's configuration or sessions; empty if there is none.</summary>
+    private string ServerFault
+    {
+        get
+        {
+            var error = server.OwnSettings.Error;
+            if (error != "") return $"its configuration does not load, so fix this: {error}";
+            if (server.IgnoresReloads)
+                return $"the server does not reload its settings: fix the error that {paths.Log} names";
+            var refusal = server.Sessions.Refusal;
+            return refusal != "" ? $"it admits no session: {refusal}" : "";
+        }
+    }
+
+    private (LocalCopy, CopyDetails) ObserveJobOrCopy()
+    {
+        if (_job is not { } job) return server.IsStarted ? ObserveServer() : ObserveData();
+        var copy = new LocalCopy(Streams: [], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent);
+        return (copy, new CopyDetails());
+    }
 
     private (LocalCopy, CopyDetails) ObserveData()
     {
@@ -371,11 +401,14 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             _pause = TimeSpan.Zero;
             _jobFault = "";
         }
-        if (job.Work.IsCompletedSuccessfully || cancellation.IsCancellationRequested) return;
-        _failedFetches++;
-        OnFailed(job);
+        else if (!cancellation.IsCancellationRequested)
+        {
+            _failedFetches++;
+            OnFailed(job);
+        }
     }
 
+    /// <summary>Records the job's error, and doubles the delay before the next job.</summary>
     private void OnFailed(RunningJob job)
     {
         var what = job.Kind.ToString().ToLowerInvariant();

@@ -41,9 +41,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     /// </summary>
     internal override OrderedDictionary<string, Func<AgentContext, Task>> Actions() => new(base.Actions())
     {
-        ["promote"] = _ => AsUser(paths => Ask(paths, "promote") is not 0 and var code
-            ? throw new AgentException((AgentError)code, "this copy cannot show yet that it has all committed data")
-            : 0),
+        ["promote"] = _ => AsUser(Promote),
         ["demote"] = _ => AsUser(Demote),
         ["validate-all"] = async context =>
         {
@@ -77,11 +75,13 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             var process = new KeeperProcess(paths);
             return (process, new Postmaster(paths).OpenLog(), process.Reserve());
         });
+        // The keeper is spawned as the agent's original user, so that it can connect to the node.
         using (log)
         using (held)
             keeper.Begin(_context.Resource, log, held);
         await AsUser(paths =>
         {
+            // Wait until the keeper answers on its socket, or has exited.
             Postmaster.WaitFor(
                 () => !keeper.HasProcesses || keeper.Ask("monitor", _context) is not null, TimeSpan.MaxValue);
             return Ask(paths, "start");
@@ -101,6 +101,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             RemoveLimits(paths);
             return InstanceState.Stopped;
         });
+        // Processes that wait for a hung disk still hold the connections of their clients.
         Array.ForEach(hung, HungSession.Disconnect);
         if (_context is { Self: { } self, NodeSocket: { } socket })
             await ClusterLink.ReportDownAsync(new Cluster(socket), DatabaseKeys.Report(_context.Resource, self.Id))
@@ -117,11 +118,13 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         return InstanceState.Stopped;
     });
 
-    private static AgentException FailureOf(ServerPaths paths) => new(
-        AgentError.Failed,
-        ServerFiles.Read(new KeeperProcess(paths).FailureFile) is not "" and var reason
-            ? reason
-            : $"the agent's process ocf-postgresql does not run; see {paths.Log}");
+    /// <summary>Returns the error for a keeper that does not answer, with the reason it left behind, if any.</summary>
+    private static AgentException FailureOf(ServerPaths paths)
+    {
+        var reason = ServerFiles.Read(new KeeperProcess(paths).FailureFile);
+        if (reason == "") reason = $"the agent's process ocf-postgresql does not run; see {paths.Log}";
+        return new AgentException(AgentError.Failed, reason);
+    }
 
     /// <summary>
     /// Removes the raised server limits, which would keep an operator from lowering one. If this fails, the next start
@@ -146,11 +149,19 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         if (fault is var (_, message)) throw new AgentException(AgentError.NotConfigured, message);
     }
 
+    private int Promote(ServerPaths paths)
+    {
+        var code = Ask(paths, "promote");
+        if (code != 0)
+            throw new AgentException((AgentError)code, "this copy cannot show yet that it has all committed data");
+        return 0;
+    }
+
     private int Demote(ServerPaths paths)
     {
         try
         {
-            // Clients still write during this checkpoint, and the one of the stop then has little to do.
+            // Checkpoint while clients can still write, so that the shutdown's own checkpoint has little to do.
             using var session = SqlSession.Open(new Postmaster(paths).Socket, _context.Options.User, CheckpointTimeout);
             session.Query("checkpoint");
         }
@@ -175,9 +186,11 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         try
         {
             return await AsUser(paths =>
-                (paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource)
-                    ? act(paths)
-                    : InstanceState.Stopped);
+            {
+                var isAdopted =
+                    paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource;
+                return isAdopted ? act(paths) : InstanceState.Stopped;
+            });
         }
         catch (AgentException fault) when (fault.Error != AgentError.Failed)
         {
@@ -185,6 +198,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         }
     }
 
+    /// <summary>Runs the action synchronously as the server's user, and turns an I/O error into a failure.</summary>
     private Task<T> AsUser<T>(Func<ServerPaths, T> act)
     {
         using var user = ServiceUser.Become(_context.Options.User);

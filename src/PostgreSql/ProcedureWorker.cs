@@ -16,27 +16,42 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// </summary>
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromMinutes(30);
 
+    /// <summary>The latest check or job, and the round of the procedure for which it was started.</summary>
     private (ulong Round, Task Work)? _last;
+
     private CancellationTokenSource? _check;
+
+    /// <summary>The text last written to the permit file; null before the first write.</summary>
     private string? _permit;
+
     private Task _cleanUp = Task.CompletedTask;
 
     /// <summary>The restore whose files may be on the disk. An earlier keeper may have left some.</summary>
     private (ulong Procedure, RestorePreparation? Files)? _restore = (0, null);
 
-    public ProcedureWork? Work => _last is var (round, work)
-        ? new(round, work.IsCompleted ? FailureOf(work.Exception?.InnerException) : null)
-        : null;
+    /// <summary>The state of the latest check or job; null if there is none.</summary>
+    public ProcedureWork? Work
+    {
+        get
+        {
+            if (_last is not { } last) return null;
+            var failure = last.Work.IsCompleted ? FailureOf(last.Work.Exception?.InnerException) : null;
+            return new ProcedureWork(last.Round, failure);
+        }
+    }
 
+    /// <summary>Starts the background check of whether the procedure can succeed on this node.</summary>
     public void Examine(ProcedureFacts facts, bool isPrimary)
     {
         EndCheck();
         var procedure = facts.Procedure;
-        _check = new CancellationTokenSource(procedure.Goal.Place is null ? Timeout.InfiniteTimeSpan : CheckTimeout);
+        // Only an upgrade, or the undoing of one, names the place of another version.
+        var isRestore = procedure.Goal.Place is null;
+        _check = new CancellationTokenSource(isRestore ? Timeout.InfiniteTimeSpan : CheckTimeout);
         var work = new NewData(paths, server, _check.Token);
         server.IsInspected = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
         if (server.IsInspected) server.KeepRules();
-        var restore = procedure.Goal.Place is null ? RestoreFor(facts, work) : null;
+        var restore = isRestore ? RestoreFor(facts, work) : null;
         _last = (procedure.Round, Background.Run(Check, wake));
 
         void Check()
@@ -48,7 +63,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         }
     }
 
-    /// <returns>The work of the stage <see cref="DatabaseStage.Working"/>.</returns>
+    /// <summary>Returns the upgrade or restore job to run in the stage <see cref="DatabaseStage.Working"/>.</summary>
     public Action PlanReplacement(ProcedureFacts facts, NewData work) => facts.Procedure.From is { } from
         ? () => new UpgradeJob(paths, server, work, facts.Record, facts.Procedure).Run(from)
         : RestoreFor(facts, work).Run;
@@ -68,7 +83,9 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         var procedure = record.Procedure;
         if (_check is not null && procedure?.Round != _last?.Round) EndCheck();
         var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restore?.Procedure;
-        if (_restore is not null && !isRestoring && Work is not { Failure: null }) DiscardRestore();
+        var isWorkRunning = Work is { Failure: null };
+        if (_restore is not null && !isRestoring && !isWorkRunning) DiscardRestore();
+        // While an upgrade is prepared, permit its version. Otherwise permit that of the last upgrade, if any.
         var permit = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
             ? $"{procedure.Goal.Place?.Version}"
             : $"{record.Former?.Successor?.Version}";
@@ -114,8 +131,11 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         });
     }
 
-    private string FailureOf(Exception? fault) => fault is null ? "" : MessageText.Fit(
-        $"on {server.Context.Self?.Name}, "
-            + (fault is OperationCanceledException ? "the check does not end" : fault.Message),
-        DatabaseProcedure.MaxFailure);
+    /// <summary>Returns the failure as a message for the cluster; empty for success.</summary>
+    private string FailureOf(Exception? fault)
+    {
+        if (fault is null) return "";
+        var reason = fault is OperationCanceledException ? "the check does not end" : fault.Message;
+        return MessageText.Fit($"on {server.Context.Self?.Name}, " + reason, DatabaseProcedure.MaxFailure);
+    }
 }

@@ -29,6 +29,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// <summary>See <see cref="CopyDetails.OwnsArchive"/>.</summary>
     public bool IsOwnershipProven { get; private set; }
 
+    /// <summary>Why archiving must stay on hold, as a message for the operator; null if no check has failed.</summary>
     public string? Fault { get; private set; }
 
     /// <summary>
@@ -47,8 +48,10 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
             select current_setting('archive_mode') <> 'off',
                 current_setting('archive_library') <> '' or current_setting('archive_command') <> ''
             """)[0];
-        if (row[0] != "t" || !CanCheck(options))
+        var isArchiveModeOn = row[0] == "t";
+        if (!isArchiveModeOn || !CanCheck(options))
         {
+            // The archive cannot be probed, so it counts as this database's as soon as archiving is fully configured.
             IsOwnershipProven = row is ["t", "t"];
             Fault = null;
             return;
@@ -58,7 +61,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         if (settings != _checkedSettings || (_check is { IsFaulted: true } && _sinceCheck.Elapsed > Pause))
         {
             Dispose();
-            var work = new NewData(paths, server, (_cancellation = new CancellationTokenSource()).Token);
+            _cancellation = new CancellationTokenSource();
+            var work = new NewData(paths, server, _cancellation.Token);
             _check = Background.Run(() => Check(options, record, work), wake);
             _checkedSettings = settings;
             _sinceCheck.Restart();
@@ -83,6 +87,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         IsOwnershipProven = false;
     }
 
+    /// <summary>Throws if the archive has files or a backup of another database.</summary>
     private void Check(ServerOptions options, DatabaseRecord record, NewData work)
     {
         var staged = new StagedData(paths, tablespaces: [], Purpose);
@@ -90,9 +95,9 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         {
             var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation);
             if (HasOwnSegment(archive, record)) return;
-            var found = FindFile(archive)
-                ?? (record.Former is null
-                    && HasForeignBackup(options, record.System, staged, work) ? "a backup" : null);
+            var found = FindFile(archive);
+            if (found is null && record.Former is null && HasForeignBackup(options, record.System, staged, work))
+                found = "a backup";
             if (found is null) return;
             // A backup of another major version cannot be restored.
             var hasChangedVersion = record.Former is not null || record.Procedure?.Goal.Task == DatabaseTask.Undo;
@@ -120,11 +125,15 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         const int recent = 16, oldest = 1 << 20;
         var control = ControlFile.Read(paths);
         var history = new WalFolder(paths.Wal).HistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
+        // Repeat the last timeline, because the names are listed only up to the timeline before the last.
         var whole = new TimelineHistory([.. history.Ends, history.End]);
-        return ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(oldest)
-            .Where((_, age) => age < recent || int.IsPow2(age))
-            .Any(name => archive.Fetch(name) is null && ArchiveQueue.IsIntact(archive.Fetched, name)
-                && !ArchiveQueue.IsForeign(archive.Fetched, record.System, name));
+        var segments = ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(oldest);
+        return segments.Where((_, age) => age < recent || int.IsPow2(age)).Any(IsOwnArchivedSegment);
+
+        bool IsOwnArchivedSegment(string name) =>
+            archive.Fetch(name) is null
+            && ArchiveQueue.IsIntact(archive.Fetched, name)
+            && !ArchiveQueue.IsForeign(archive.Fetched, record.System, name);
     }
 
     /// <summary>
@@ -133,11 +142,16 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// </summary>
     private string? FindFile(ArchiveReader archive)
     {
-        if (archive.FetchHistoriesAbove(1).Keys.FirstOrDefault() is > 0 and var timeline)
-            return WalFolder.HistoryName(timeline);
+        var timeline = archive.FetchHistoriesAbove(1).Keys.FirstOrDefault();
+        if (timeline > 0) return WalFolder.HistoryName(timeline);
+
+        // Try the first names that this database would archive, and the first segment of any database.
+        const int maxWaitingNames = 8;
+        const string firstSegment = "000000010000000000000001";
         var queue = new ArchiveQueue(paths);
-        return queue.Files.Select(each => Path.GetFileName(each)).Concat(queue.Ready).Order(StringComparer.Ordinal)
-            .Take(8).Append("000000010000000000000001").FirstOrDefault(name => archive.Fetch(name) is null);
+        var waitingNames = queue.Files.Select(each => Path.GetFileName(each)).Concat(queue.Ready);
+        var candidates = waitingNames.Order(StringComparer.Ordinal).Take(maxWaitingNames).Append(firstSegment);
+        return candidates.FirstOrDefault(name => archive.Fetch(name) is null);
     }
 
     /// <summary>
@@ -147,10 +161,11 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// </summary>
     private bool HasForeignBackup(ServerOptions options, ulong system, StagedData staged, NewData work)
     {
+        if (options.BackupCommand == "") return false;
         // Skip a database with tablespaces, because the backup command would overwrite them.
-        if (options.BackupCommand == ""
-            || new DataFolder(paths).Sizes(paths.Data) is not [(_, <= MaxProbedBytes and var own)])
-            return false;
+        var sizes = new DataFolder(paths).Sizes(paths.Data);
+        if (sizes.Length != 1 || sizes[0].Bytes > MaxProbedBytes) return false;
+        var own = sizes[0].Bytes;
         var isLarger = false;
         try
         {

@@ -8,10 +8,14 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal static partial class BackupLabel
 {
-    public static WalPosition StartIn(string data) =>
-        Start().Match(ServerFiles.Read(Path.Combine(data, "backup_label"))) is { Success: true, Groups: var parts }
-            ? new((int)WalText.Hex(parts[2].Value), WalText.LsnOf(parts[1].Value))
-            : throw new IOException("the data has no backup_label, so it is no base backup");
+    /// <summary>Returns the position at which WAL replay must start for the backup in that data directory.</summary>
+    public static WalPosition StartIn(string data)
+    {
+        var match = Start().Match(ServerFiles.Read(Path.Combine(data, "backup_label")));
+        if (!match.Success) throw new IOException("the data has no backup_label, so it is no base backup");
+        var timeline = (int)WalText.Hex(match.Groups[2].Value);
+        return new WalPosition(timeline, WalText.LsnOf(match.Groups[1].Value));
+    }
 
     /// <summary>Whether the WAL of that history can be replayed on the backup in that folder.</summary>
     public static bool IsIn(TimelineHistory? history, string data) => Has(history, StartIn(data));
@@ -23,9 +27,11 @@ internal static partial class BackupLabel
     public static bool IsFromStandby(string data) =>
         ServerFiles.Read(Path.Combine(data, "backup_label")).Contains("BACKUP FROM: standby");
 
+    /// <summary>Whether the position lies within the history. An unknown (null) history contains any.</summary>
     public static bool Has(TimelineHistory? history, WalPosition position) =>
-        history?.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn) != false;
+        history is null || history.Ends.Any(end => end.Timeline == position.Timeline && end.Lsn >= position.Lsn);
 
+    /// <summary>Captures the start LSN, and the timeline with which the name of its segment file begins.</summary>
     [GeneratedRegex(@"^START WAL LOCATION: (\S+) \(file ([0-9A-F]{8})")]
     private static partial Regex Start();
 }

@@ -6,15 +6,17 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>A base backup to fetch.</summary>
-/// <param name="Time">See <see cref="DatabaseGoal.Time"/>. The backup has ended before it.</param>
-/// <param name="Label">Its name in pgBackRest; empty if the operator's command chooses.</param>
-/// <param name="Bytes">Zero if unknown.</param>
-/// <param name="Origin">Null if only the fetched data can tell.</param>
+/// <param name="Time">A time by which the backup has ended, in the unit of <see cref="DatabaseGoal.Time"/>.</param>
+/// <param name="Label">The backup's name in pgBackRest; empty if the operator's command chooses the backup.</param>
+/// <param name="Bytes">The backup's size; zero if unknown.</param>
+/// <param name="Origin">Where its replay begins; null if that must be read from the fetched data.</param>
 internal sealed record BaseBackup(long Time, string Label = "", long Bytes = 0, ReplayOrigin? Origin = null);
 
 /// <summary>Chooses and fetches a base backup, with pgBackRest or by the operator's command.</summary>
 internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, NewData work)
 {
+    private const int MicrosecondsPerSecond = 1_000_000;
+
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>
@@ -34,10 +36,11 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         if (options.Stanza == "") return new BaseBackup(time);
         var all = List();
         var isLost = mayBeForeign && !all.Exists(each => each.System == system);
-        // A backup in which pgBackRest has found damaged pages is the last resort.
-        return all.Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
-            .Where(each => isLost || (each.System == system && BackupLabel.Has(history, each.End)))
-            .OrderBy(each => !each.HasErrors).Select(each => each.Backup).LastOrDefault();
+        var candidates = all
+            .Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
+            .Where(each => isLost || (each.System == system && BackupLabel.Has(history, each.End)));
+        // A backup in which pgBackRest has found damaged pages sorts first, so it is the last resort.
+        return candidates.OrderBy(each => !each.HasErrors).Select(each => each.Backup).LastOrDefault();
     }
 
     /// <summary>
@@ -59,8 +62,8 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             work.Mark(RebuildStage.Copying, staged.FindWrittenTablespaces());
         }
 
-        work.Install(
-            staged, work.Mark(RebuildStage.Repairing, spaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values)));
+        var mark = work.Mark(RebuildStage.Repairing, spaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values));
+        work.Install(staged, mark);
     }
 
     /// <summary>
@@ -74,27 +77,32 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         staged.Check();
         Directory.CreateDirectory(staged.Data);
         ServerLog.Write($"fetch the base backup {backup.Label}".TrimEnd());
-        work.RunWatching(
-            staged, backup.Bytes > 0 ? backup.Bytes : expected, programs => RunTool(programs, backup, staged),
-            isTooLarge);
-        if (ServerPaths.VersionIn(staged.Data) is var version && version != ServerPaths.VersionIn(paths.Home))
+        var expectedBytes = backup.Bytes > 0 ? backup.Bytes : expected;
+        work.RunWatching(staged, expectedBytes, programs => RunTool(programs, backup, staged), isTooLarge);
+        var version = ServerPaths.VersionIn(staged.Data);
+        if (version != ServerPaths.VersionIn(paths.Home))
             throw new IOException(version is null
                 ? $"'{DatabaseSettings.BackupKey}' has left no database in %d"
                 : $"the backup is of PostgreSQL {version}: take a new one");
+        // This throws if the fetched data is not a base backup.
         BackupLabel.StartIn(staged.Data);
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
-        if (Path.Combine(staged.Data, "pg_wal") is var wal && Disks.IsFolder(wal))
-            work.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);
+        var wal = Path.Combine(staged.Data, "pg_wal");
+        if (Disks.IsFolder(wal)) work.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);
         File.Delete(Path.Combine(staged.Data, "recovery.signal"));
     }
 
     /// <summary>The folders of the tablespaces that pgBackRest has in that backup, by OID.</summary>
-    public Dictionary<string, string> TablespacesOf(BaseBackup backup) => backup.Label == "" ? [] : ReadInfo(
-        stanza => stanza.GetProperty("backup")[0].GetProperty("tablespace") is { ValueKind: JsonValueKind.Array } spaces
-            ? spaces.EnumerateArray()
-                .ToDictionary(each => $"{each.GetProperty("oid")}", each => $"{each.GetProperty("destination")}")
-            : [],
-        $"--set={backup.Label}");
+    public Dictionary<string, string> TablespacesOf(BaseBackup backup) =>
+        backup.Label == "" ? [] : ReadInfo(ParseTablespaces, $"--set={backup.Label}");
+
+    private static Dictionary<string, string> ParseTablespaces(JsonElement stanza)
+    {
+        var spaces = stanza.GetProperty("backup")[0].GetProperty("tablespace");
+        if (spaces.ValueKind != JsonValueKind.Array) return [];
+        return spaces.EnumerateArray()
+            .ToDictionary(each => $"{each.GetProperty("oid")}", each => $"{each.GetProperty("destination")}");
+    }
 
     private void RunTool(ServerPrograms programs, BaseBackup backup, StagedData staged)
     {
@@ -112,9 +120,10 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             return;
         }
 
+        var seconds = backup.Time / MicrosecondsPerSecond;
         var time = backup.Time >= DatabaseGoal.NoTime
             ? "latest"
-            : DateTime.UnixEpoch.AddSeconds(backup.Time / 1_000_000).ToString("s", CultureInfo.InvariantCulture) + "Z";
+            : DateTime.UnixEpoch.AddSeconds(seconds).ToString("s", CultureInfo.InvariantCulture) + "Z";
         var command = Placeholder().Replace(options.BackupCommand, each =>
             each.Value switch { "%d" => ArchiveTool.Quote(staged.Data), "%t" => time, _ => "%" });
         try
@@ -136,21 +145,29 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             // A backup of a stopped server has no WAL.
             && backup.GetProperty("archive").GetProperty("stop").GetString() is not null
         let end = PositionOf(backup, "stop")
-        let found = new BaseBackup(
-            backup.GetProperty("timestamp").GetProperty("stop").GetInt64() * 1_000_000,
-            backup.GetProperty("label").GetString() ?? "", backup.GetProperty("info").GetProperty("size").GetInt64(),
-            new ReplayOrigin(PositionOf(backup, "start"), end.Lsn))
+        let found = ParseBackup(backup, end)
         orderby found.Time
-        select (found, database.GetProperty("system-id").GetUInt64(), end,
-            backup.TryGetProperty("error", out var error) && error.ValueKind == JsonValueKind.True)).ToList());
+        select (found, database.GetProperty("system-id").GetUInt64(), end, HasPageErrors(backup))).ToList());
+
+    private static BaseBackup ParseBackup(JsonElement backup, WalPosition end) => new(
+        Time: backup.GetProperty("timestamp").GetProperty("stop").GetInt64() * MicrosecondsPerSecond,
+        Label: backup.GetProperty("label").GetString() ?? "",
+        Bytes: backup.GetProperty("info").GetProperty("size").GetInt64(),
+        Origin: new ReplayOrigin(PositionOf(backup, "start"), end.Lsn));
+
+    private static bool HasPageErrors(JsonElement backup) =>
+        backup.TryGetProperty("error", out var error) && error.ValueKind == JsonValueKind.True;
 
     private static string KeyOf(JsonElement database) =>
         $"{database.GetProperty("repo-key")} {database.GetProperty("id")}";
 
+    /// <summary>Returns where the backup's WAL begins or ends. A segment's name begins with its timeline.</summary>
+    /// <param name="edge">Either <c>start</c> or <c>stop</c>.</param>
     private static WalPosition PositionOf(JsonElement backup, string edge) => new(
         (int)WalText.Hex($"{backup.GetProperty("archive").GetProperty(edge)}"[..8]),
         WalText.LsnOf($"{backup.GetProperty("lsn").GetProperty(edge)}"));
 
+    /// <summary>Runs <c>pgbackrest info</c>, and passes the JSON of the stanza to the given parser.</summary>
     private T ReadInfo<T>(Func<JsonElement, T> readStanza, params string[] arguments)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(work.Cancellation);
@@ -181,6 +198,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             throw new IOException($"pgbackrest: {error}");
         }
 
+        // Remembers the first error message, and leaves every line in the output.
         bool Note(string line)
         {
             if (line.Split("ERROR: ", 2) is [_, var text]) error ??= text;

@@ -18,10 +18,13 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
 
     private string SettingsFile => Path.Combine(Folder, "settings");
 
+    /// <summary>Whether collected files wait to be installed. The settings file is written last.</summary>
     public bool AreWaiting => File.Exists(SettingsFile);
 
+    /// <summary>The carried settings, followed by those of <c>ALTER SYSTEM</c>.</summary>
     public string Settings => ServerFiles.Read(SettingsFile) + ServerFiles.Read($"{Folder}/data/postgresql.auto.conf");
 
+    /// <summary>Copies the old version's configuration into the holding folder, which is emptied first.</summary>
     public void Collect(NodeConfiguration own, string port)
     {
         Discard();
@@ -36,12 +39,18 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         ServerLimits.RemoveNote(carried);
         if (File.Exists(carried.AutoConfig)) ServerFiles.Edit(carried.AutoConfig, text => own.Relocate(text, paths));
 
+        // If both versions use the same configuration file, neither its settings nor its neighbours need copying.
         var isShared = own.Paths.Config == paths.Config;
-        foreach (var entry in isShared ? [] : own.ConfigEntries) programs.Run("cp", "-a", entry, $"{Folder}/rules");
+        if (!isShared)
+        {
+            foreach (var entry in own.ConfigEntries) programs.Run("cp", "-a", entry, $"{Folder}/rules");
+        }
+
         foreach (var (name, file) in own.RuleFiles.Where(each => File.Exists(each.Value)))
             DurableFile.Replace($"{Folder}/rules/{name}", File.ReadAllBytes(file));
         programs.Run("sync", "--file-system", Folder);
-        ServerFiles.WriteIfChanged(SettingsFile, isShared ? "" : $"{own.Relocate(own.Settings, paths)}port = {port}\n");
+        var settings = isShared ? "" : $"{own.Relocate(own.Settings, paths)}port = {port}\n";
+        ServerFiles.WriteIfChanged(SettingsFile, settings);
     }
 
     /// <summary>
@@ -54,8 +63,8 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         programs.Run("cp", "-a", "--remove-destination", $"{Folder}/data/.", paths.Data);
         foreach (var file in ServerFiles.EntriesOf($"{Folder}/rules"))
             programs.Run("cp", "-a", "--remove-destination", file, paths.ConfigFolder);
-        if (ServerFiles.Read(SettingsFile, Encoding.Latin1) is not "" and var settings)
-            ServerFiles.Edit(paths.Config, text => WithSettings(text, settings));
+        var settings = ServerFiles.Read(SettingsFile, Encoding.Latin1);
+        if (settings != "") ServerFiles.Edit(paths.Config, text => WithSettings(text, settings));
         programs.Run("sync", "--file-system", paths.Data, paths.ConfigFolder);
     }
 
@@ -65,9 +74,11 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
     /// </summary>
     public static string WithSettings(string config, string settings)
     {
-        config = config.Split(Heading, 2) is [var before, var rest] ? before + rest.Split(Ending, 2)[^1] : config;
+        // Remove the block that an earlier call has inserted.
+        if (config.Split(Heading, 2) is [var before, var rest]) config = before + rest.Split(Ending, 2)[^1];
         config = config.TrimEnd('\n') + '\n';
-        var at = Include().Match(config) is { Success: true } first ? first.Index : config.Length;
+        var firstInclude = Include().Match(config);
+        var at = firstInclude.Success ? firstInclude.Index : config.Length;
         return config.Insert(at, Heading + settings + Ending);
     }
 

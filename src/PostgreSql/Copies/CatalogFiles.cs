@@ -24,18 +24,29 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
     /// </summary>
     private const uint LargeObjects = 2995;
 
+    /// <summary>
+    /// Byte offsets in a page of <c>pd_lower</c>, <c>pd_special</c> and the item pointers, and in a row of
+    /// <c>t_hoff</c>.
+    /// </summary>
     private const int LowerAt = 12, SpecialAt = 16, FirstItemAt = 24, RowHeaderSizeAt = 22;
 
     /// <summary>
     /// Whether the catalogs hold no user objects. A dropped object counts as one until it is vacuumed, and so does
     /// anything that cannot be parsed as a catalog.
     /// </summary>
-    public bool HaveOnlyBuiltInObjects =>
-        Numbered(paths.InData("base")) is [var first, _, _] databases
-        // What is created in single-user mode gets a low OID, and shows only by its files.
-        && databases.All(each => Numbered(each).Length == Numbered(first).Length)
-        && databases.All(each => NumberOf(each) < FirstUserOid)
-        && databases.Append(paths.InData("global")).SelectMany(Numbered).All(IsBuiltIn);
+    public bool HaveOnlyBuiltInObjects
+    {
+        get
+        {
+            // A new server has exactly three databases: template0, template1 and postgres.
+            var databases = Numbered(paths.InData("base"));
+            if (databases is not [var first, _, _]) return false;
+            // An object created in single-user mode gets a low OID, so only its additional files reveal it.
+            return databases.All(each => Numbered(each).Length == Numbered(first).Length)
+                && databases.All(each => NumberOf(each) < FirstUserOid)
+                && databases.Append(paths.InData("global")).SelectMany(Numbered).All(IsBuiltIn);
+        }
+    }
 
     private static string[] Numbered(string folder) =>
         Array.FindAll(ServerFiles.EntriesOf(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
@@ -53,7 +64,8 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
         while (stream.ReadAtLeast(page, pageSize, throwOnEndOfStream: false) == pageSize)
         {
             // Only an index keeps data of its own at the end of a page.
-            if (BitConverter.ToUInt16(page, SpecialAt) is var special and > 0 && special < pageSize) return true;
+            var special = BitConverter.ToUInt16(page, SpecialAt);
+            if (special > 0 && special < pageSize) return true;
             if (!HasOnlyOidsBelow(relation == LargeObjects ? 0 : FirstUserOid, page)) return false;
         }
 
@@ -69,6 +81,7 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
         var end = Math.Min(BitConverter.ToUInt16(page, LowerAt), page.Length);
         for (var at = FirstItemAt; at + sizeof(uint) <= end; at += sizeof(uint))
         {
+            // An item pointer has the row's offset in its low 15 bits, and the row's length in its high 15 bits.
             var item = BitConverter.ToInt32(page, at);
             var start = item & 0x7fff;
             var length = item >>> 17;

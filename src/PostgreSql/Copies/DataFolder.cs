@@ -13,8 +13,13 @@ internal sealed class DataFolder(ServerPaths paths)
     public const string IdName = "ocf.id";
 
     private readonly DataParts _parts = new(paths);
+
+    /// <summary>The cached control file, and the modification time at which it was read.</summary>
     private (DateTime Written, ControlFile? File) _control;
+
+    /// <summary>The cached end of the WAL, and the control file for which it was found.</summary>
     private (ControlFile? For, WalEnd? End) _wal;
+
     private bool _mayHaveProcesses = true, _isRenewed;
 
     public ulong SegmentSize => Control.SegmentSize;
@@ -42,11 +47,23 @@ internal sealed class DataFolder(ServerPaths paths)
     /// Whether any unlogged relation has rows. They would be lost, because each start as a standby resets such a
     /// relation to its init fork.
     /// </summary>
-    public bool HasUnloggedRows => ((string[])["base", "pg_tblspc"]).SelectMany(folder =>
-            new DirectoryInfo(paths.InData(folder)).EnumerateFiles(
-                "*_init", new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 3 }))
-        .Any(each => new FileInfo(each.FullName[..^"_init".Length]) is { Exists: true } main
-            && main.Length > each.Length);
+    public bool HasUnloggedRows
+    {
+        get
+        {
+            string[] folders = ["base", "pg_tblspc"];
+            var search = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 3 };
+            return folders
+                .SelectMany(folder => new DirectoryInfo(paths.InData(folder)).EnumerateFiles("*_init", search))
+                .Any(HasLargerMainFork);
+
+            static bool HasLargerMainFork(FileInfo initFork)
+            {
+                var main = new FileInfo(initFork.FullName[..^"_init".Length]);
+                return main.Exists && main.Length > initFork.Length;
+            }
+        }
+    }
 
     /// <summary>Returns the size of the data directory and of each tablespace, excluding the WAL.</summary>
     /// <param name="data">The path under which to list the data directory.</param>
@@ -71,6 +88,7 @@ internal sealed class DataFolder(ServerPaths paths)
         }
     }
 
+    /// <summary>Returns the state of the copy while its server is stopped. Gives it an id if it needs one.</summary>
     public LocalCopy Observe()
     {
         _mayHaveProcesses = _mayHaveProcesses && new Postmaster(paths).FindHung() is not [];
@@ -102,9 +120,16 @@ internal sealed class DataFolder(ServerPaths paths)
     /// </summary>
     public LocalCopy? ObserveLoss(bool isPrimary)
     {
-        // DROP TABLESPACE removes the folder a moment before its link.
+        // Wait briefly, because DROP TABLESPACE removes the folder a moment before its link.
         string? missing = null;
-        if (Postmaster.WaitFor(() => (missing = _parts.FindMissing(Id)) is null, TimeSpan.FromSeconds(1))) return null;
+        var isComplete = Postmaster.WaitFor(
+            () =>
+            {
+                missing = _parts.FindMissing(Id);
+                return missing is null;
+            },
+            TimeSpan.FromSeconds(1));
+        if (isComplete) return null;
         if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledFile, $"{Id:x16}");
         return Incomplete(missing ?? "") with { Server = isPrimary ? ServerState.Primary : ServerState.Starting };
     }
@@ -117,5 +142,6 @@ internal sealed class DataFolder(ServerPaths paths)
 
     private static LocalCopy Partial(string fault) => new(Streams: [], CopyData.Partial, Fault: fault);
 
+    /// <summary>A partial copy with a part out of reach. See <see cref="LocalCopy.IsIncomplete"/>.</summary>
     private static LocalCopy Incomplete(string fault) => Partial(fault) with { IsIncomplete = true };
 }

@@ -12,10 +12,15 @@ internal sealed class DataParts(ServerPaths paths)
     /// <summary>The line of the list file which records that the data directory is on its own disk.</summary>
     private const string Mounted = "mounted";
 
+    /// <summary>
+    /// The record of the folders. Its lines are the id of the copy, <see cref="Mounted"/> or nothing, and then the
+    /// name, creation time and inode of each folder.
+    /// </summary>
     private string ListFile => paths.InHome("parts");
 
     private string[] Listed => ServerFiles.Read(ListFile).Split('\n');
 
+    /// <summary>Whether the data directory is on another device than the agent's own folder.</summary>
     private bool IsMounted => Libc.IdentityOf(paths.Data)?.Device is { } device
         && device != Libc.IdentityOf(paths.Home)?.Device;
 
@@ -44,8 +49,9 @@ internal sealed class DataParts(ServerPaths paths)
             var name = $"{Path.GetFileName(place)} ";
             var before = Array.Find(known, each => each.StartsWith(name, StringComparison.Ordinal));
             if (before is null) CopyUp(folder);
-            lines.Add($"{name}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}");
-            if (before is not null && before != lines[^1] && !IsRenumbered(folder, before))
+            var current = $"{name}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}";
+            lines.Add(current);
+            if (before is not null && before != current && !IsRenumbered(folder, before))
                 return $"{TargetOf(place)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";
         }
@@ -57,25 +63,35 @@ internal sealed class DataParts(ServerPaths paths)
     /// <summary>Forgets the recorded folders, after the agent itself has moved them.</summary>
     public void Forget() => DurableFile.Delete(ListFile);
 
+    /// <summary>
+    /// Lists <c>base</c> and each tablespace link, with the folder that holds its data, or null if that is missing.
+    /// </summary>
     private IEnumerable<(string Place, string? Folder)> Parts()
     {
         var databases = paths.InData("base");
         yield return (databases, ServerFiles.EntriesOf(databases) is [] ? null : databases);
         var own = $"PG_{ServerPaths.VersionIn(paths.Data)}_*";
         foreach (var link in ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Order(StringComparer.Ordinal))
-            if (new FileInfo(link).LinkTarget is not null)
-                yield return (link, Directory.Exists(link)
-                    ? Directory.GetDirectories(link, own, new EnumerationOptions()).Max(StringComparer.Ordinal)
-                    : null);
+        {
+            if (new FileInfo(link).LinkTarget is null) continue;
+            var versionFolder = Directory.Exists(link)
+                ? Directory.GetDirectories(link, own, new EnumerationOptions()).Max(StringComparer.Ordinal)
+                : null;
+            yield return (link, versionFolder);
+        }
     }
 
     /// <summary>
     /// Whether only the inode has changed, on an overlay file system. Such a file system assigns a new inode whenever a
     /// folder is evicted from the cache.
     /// </summary>
-    private static bool IsRenumbered(string folder, string line) =>
-        Libc.BirthOf(folder) is not 0 and var birth && line.Split(' ')[1] == $"{birth}"
-        && new DriveInfo(folder).DriveFormat.StartsWith("overlay", StringComparison.Ordinal);
+    private static bool IsRenumbered(string folder, string line)
+    {
+        var birth = Libc.BirthOf(folder);
+        var hasSameCreationTime = birth != 0 && line.Split(' ')[1] == $"{birth}";
+        return hasSameCreationTime
+            && new DriveInfo(folder).DriveFormat.StartsWith("overlay", StringComparison.Ordinal);
+    }
 
     /// <summary>
     /// Touches the folder before it is recorded. On an overlay file system, the first write below a folder of the image

@@ -23,13 +23,16 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
 
     public PreviousData Previous => new(paths, Programs);
 
+    /// <summary>The server's startup process, which replays WAL; null if there is none.</summary>
     public ServerProcess? Startup => server.Processes[ServerProcess.Startup].FirstOrDefault();
 
+    /// <summary>The progress of the program that fills the data directory.</summary>
     public int Percent { get; private set; }
 
     /// <summary>Whether a PostgreSQL program has printed a progress line.</summary>
     public bool HasProgress { get; private set; }
 
+    /// <summary>Writes the rebuild mark for that stage, and returns it.</summary>
     /// <param name="spaces">The folders of the tablespaces that the new data has.</param>
     public RebuildMark Mark(RebuildStage stage, IEnumerable<string> spaces)
     {
@@ -38,6 +41,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
         return mark;
     }
 
+    /// <summary>Moves the staged data into the data directory, together with its configuration.</summary>
     public void Install(StagedData staged, RebuildMark mark)
     {
         staged.InstallOtherFiles();
@@ -49,7 +53,8 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
     }
 
     /// <summary>
-    /// A copy from a server with Debian's layout brings no configuration, and this node may have none.
+    /// Creates an empty configuration file if the server needs one. A copy from a server with Debian's layout brings
+    /// no configuration, and this node may have none.
     /// </summary>
     public void CreateMissingConfig()
     {
@@ -70,10 +75,13 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
         {
             cancellation.ThrowIfCancellationRequested();
             var startup = Startup;
-            if (segments.Add(startup?.FindOpenSegment() ?? "")) stall.Restart();
+            var isNewSegment = segments.Add(startup?.FindOpenSegment() ?? "");
+            if (isNewSegment) stall.Restart();
             if (startup is { IsOutOfWal: true }) onOutOfWal?.Invoke();
             var isCutOff = startup is { IsOutOfWal: true } && !server.Processes.Contains(ServerProcess.Receiver);
-            if (stall.Elapsed > (isCutOff && onOutOfWal is null ? ReplayTimeout : SilenceTimeout)) return false;
+            // Give up sooner if neither a WAL receiver nor the caller can supply more WAL.
+            var timeout = isCutOff && onOutOfWal is null ? ReplayTimeout : SilenceTimeout;
+            if (stall.Elapsed > timeout) return false;
         }
 
         return true;
@@ -107,7 +115,8 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
             if (Progress().Match(line) is not { Success: true } match) return false;
             limit.CancelAfter(SilenceTimeout);
             Percent = Math.Min(100, ServerOptions.NumberOf(match.Groups[1].Value) ?? 0);
-            return HasProgress = true;
+            HasProgress = true;
+            return true;
         }
     }
 
@@ -122,8 +131,10 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(SilenceTimeout);
         var work = Background.Run(() => run(new ServerPrograms(paths, limit.Token)));
+        var written = 0L;
+        var watch = new Stopwatch();
         // Summing the file sizes of a large database is slow, so pause long enough to leave the disk to the program.
-        for (var (written, watch) = (0L, new Stopwatch()); Task.WaitAny([work], Pause + watch.Elapsed * 10) < 0;)
+        while (Task.WaitAny([work], Pause + watch.Elapsed * 10) < 0)
         {
             watch.Restart();
             var now = SizeOf(staged.Data);
@@ -131,7 +142,8 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
             if (isTooLarge?.Invoke(now) == true) limit.Cancel();
             else if (now != written) limit.CancelAfter(SilenceTimeout);
             written = now;
-            Percent = Math.Max(Percent, (int)Math.Min(99, now * 100 / Math.Max(1, expected)));
+            var estimatedPercent = (int)Math.Min(99, now * 100 / Math.Max(1, expected));
+            Percent = Math.Max(Percent, estimatedPercent);
         }
 
         cancellation.ThrowIfCancellationRequested();
@@ -154,6 +166,7 @@ internal sealed partial class NewData(ServerPaths paths, ManagedServer server, C
         }
     }
 
+    /// <summary>Matches a progress line with its percentage, or the line that precedes a rewind's copying.</summary>
     [GeneratedRegex(@" kB \((\d+)%\)|^pg_rewind: need to copy ")]
     private static partial Regex Progress();
 }

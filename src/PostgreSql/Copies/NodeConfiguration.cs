@@ -42,39 +42,51 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     /// <summary>The operator's small files in the data directory, and whatever a setting names there.</summary>
     public string[] DataEntries =>
     [
-        .. OwnedFiles.OthersIn(paths.Data).Except([paths.Config, .. RuleFiles.Values]).Where(entry =>
-            new FileInfo(entry) is { Exists: true, Length: <= MaxUnnamedBytes } || IsNamed(entry, mayBeRelative: true)),
+        .. OwnedFiles.OthersIn(paths.Data)
+            .Except([paths.Config, .. RuleFiles.Values])
+            .Where(entry => IsSmallFile(entry) || IsNamed(entry, mayBeRelative: true)),
     ];
 
     /// <summary>
     /// The files that the authentication rules include, the entries of the configuration folder that a setting refers
     /// to, and Debian's <c>environment</c> file.
     /// </summary>
-    public string[] ConfigEntries =>
-    [
-        .. RuleFiles.Values.SelectMany(file => IncludedBy(file, depth: 0)).Union(
-            paths.ConfigFolder == paths.Data
-                ? []
-                : ServerFiles.EntriesOf(paths.ConfigFolder).Where(entry =>
-                    IsNamed(entry, mayBeRelative: false) || Path.GetFileName(entry) == "environment"))
-            .Except([paths.Config, .. RuleFiles.Values]),
-    ];
+    public string[] ConfigEntries
+    {
+        get
+        {
+            var included = RuleFiles.Values.SelectMany(file => IncludedBy(file, depth: 0));
+            string[] inConfigFolder = paths.ConfigFolder == paths.Data ? [] : ServerFiles.EntriesOf(paths.ConfigFolder);
+            var referenced = inConfigFolder
+                .Where(entry => IsNamed(entry, mayBeRelative: false) || Path.GetFileName(entry) == "environment");
+            return [.. included.Union(referenced).Except([paths.Config, .. RuleFiles.Values])];
+        }
+    }
 
     /// <summary>
     /// The log folder, if it is a nested path inside the data directory; otherwise null. The server creates only the
     /// last component of that path.
     /// </summary>
-    public string? RelativeLogFolder => All.ValueOf("log_directory")?.Replace($"{paths.Data}/", "") is { } folder
-        && folder.Contains('/') && !Path.IsPathRooted(folder) && !folder.Contains("..")
-            ? folder
-            : null;
+    public string? RelativeLogFolder
+    {
+        get
+        {
+            var folder = All.ValueOf("log_directory")?.Replace($"{paths.Data}/", "");
+            if (folder is null) return null;
+            var isNestedInData = folder.Contains('/') && !Path.IsPathRooted(folder) && !folder.Contains("..");
+            return isNestedInData ? folder : null;
+        }
+    }
 
+    /// <summary>The settings of this node's files, the cluster file and <c>ALTER SYSTEM</c>, in that order.</summary>
     private List<Assignment> All =>
         field ??= [.. _own, .. ConfigurationText.Parse(common), .. ConfigurationText.Read(paths.AutoConfig)];
 
     /// <summary>Rewrites the absolute paths in the settings to point to the folders of the new version.</summary>
     public string Relocate(string settings, ServerPaths next) =>
         settings.Replace($"{paths.Data}/", $"{next.Data}/").Replace($"{paths.ConfigFolder}/", $"{next.ConfigFolder}/");
+
+    private static bool IsSmallFile(string path) => new FileInfo(path) is { Exists: true, Length: <= MaxUnnamedBytes };
 
     /// <summary>
     /// Returns the entries next to a rule file that it refers to through includes or name lists, recursively.
@@ -83,9 +95,11 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
     {
         const int maxDepth = 10;
         var folder = Path.GetDirectoryName(file) ?? "/";
-        var entries = RuleInclusion().Matches(Comment().Replace(ServerFiles.Peek(file), ""))
-            .Select(each => FirstPartOf(each.Groups["path"].Value)).Where(name => name is not ("" or ".."))
-            .Select(name => Path.Combine(folder, name)).Where(Path.Exists).ToList();
+        var rules = Comment().Replace(ServerFiles.Peek(file), "");
+        var names = RuleInclusion().Matches(rules)
+            .Select(each => FirstPartOf(each.Groups["path"].Value))
+            .Where(name => name is not ("" or ".."));
+        var entries = names.Select(name => Path.Combine(folder, name)).Where(Path.Exists).ToList();
         return depth == maxDepth ? entries : entries.Concat(entries.SelectMany(each => IncludedBy(each, depth + 1)));
     }
 
@@ -109,15 +123,18 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string common
         .Any(word => $"{word}/".StartsWith($"{entry}/", StringComparison.Ordinal)
             || (mayBeRelative && FirstPartOf(word) == Path.GetFileName(entry)));
 
+    /// <summary>Matches the name of a setting whose value may contain paths.</summary>
     [GeneratedRegex(@"(file|_dir|command|path)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex PathSetting();
 
+    /// <summary>Matches the characters that separate the words of a shell command.</summary>
     [GeneratedRegex("""[\s"'=;<>|&()]+""")]
     private static partial Regex WordSeparator();
 
     [GeneratedRegex("#.*")]
     private static partial Regex Comment();
 
+    /// <summary>Captures the path of an include directive, or of an <c>@file</c> name list, in a rule file.</summary>
     [GeneratedRegex(
         """(^\s*include(_if_exists|_dir)?\s+|[\s,]@)"?(?<path>[^\s,"]+)""",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture)]

@@ -8,17 +8,21 @@ namespace Ocf.PostgreSql;
 /// are recognised by name. Any other file belongs to the operator, and is never opened, moved or deleted. Symbolic
 /// links are not followed.
 /// </summary>
-/// <param name="Names">Whether PostgreSQL owns a path, given relative to the top folder.</param>
+/// <param name="Names">Returns whether PostgreSQL owns a path, given relative to the top folder.</param>
 /// <param name="Below">The path from the top folder to <paramref name="Folder"/>.</param>
 internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Names, string Below = "")
 {
+    /// <summary>A pattern for the files of a database or of <c>global</c>, such as <c>16384_fsm.1</c>.</summary>
     private const string Relations = @"(/((t\d+_)?\d+(_fsm|_vm|_init)?(\.\d+)?|PG_VERSION|pg_control"
         + @"|pg_filenode\.map(\.tmp)?|pg_internal\.init(\.\d+)?))?";
 
+    /// <summary>A pattern for the temporary files and database folders in <c>base</c> or a tablespace.</summary>
     private const string Databases = @"(/pgsql_tmp(/pgsql_tmp.*)?|/\d+" + Relations + ")?";
 
+    /// <summary>A pattern for a WAL segment, a backup history file or a timeline history file.</summary>
     private const string WalFile = @"([0-9A-F]{24}(\.partial|\.[0-9A-F]{8}\.backup)?|[0-9A-F]{8}\.history)";
 
+    /// <summary>The disk space that the owned files occupy, including those in subfolders.</summary>
     public long Bytes => Owned.Sum(each => Disks.IsFolder(each) ? In(each).Bytes : Libc.AllocatedBytesOf(each));
 
     public bool HasFiles => Owned.Any(each => !Disks.IsFolder(each) || In(each).HasFiles);
@@ -58,11 +62,16 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
         ServerFiles.EntriesOf(data), each => !Data(data).Owns(each) && !MayPrecedeData(each));
 
     /// <summary>The folders of the tablespaces of a data directory, by their OIDs.</summary>
-    public static Dictionary<string, string> TablespacesOf(string data) => (
-        from link in ServerFiles.EntriesOf(Path.Combine(data, "pg_tblspc"))
-        let target = new FileInfo(link).LinkTarget
-        where target is not null && Path.GetFileName(link).All(char.IsAsciiDigit)
-        select (Path.GetFileName(link), Path.GetFullPath(target, Path.Combine(data, "pg_tblspc")))).ToDictionary();
+    public static Dictionary<string, string> TablespacesOf(string data)
+    {
+        var linkFolder = Path.Combine(data, "pg_tblspc");
+        var tablespaces =
+            from link in ServerFiles.EntriesOf(linkFolder)
+            let target = new FileInfo(link).LinkTarget
+            where target is not null && Path.GetFileName(link).All(char.IsAsciiDigit)
+            select (Path.GetFileName(link), Path.GetFullPath(target, linkFolder));
+        return tablespaces.ToDictionary();
+    }
 
     /// <summary>
     /// Throws if a subfolder is a mount point and so cannot be renamed. A move that failed halfway would leave no
@@ -97,13 +106,14 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
             if (!Disks.IsFolder(entry))
             {
                 Disks.Rename(entry, moved);
+                continue;
             }
-            else if (!In(entry).OwnsAll || Libc.Rename(entry, moved) != 0)
-            {
-                DurableFile.CreateDirectory(moved);
-                In(entry).MoveTo(moved);
-                Disks.RemoveIfEmpty(entry);
-            }
+
+            // Rename a folder whole if it has no file of the operator. Otherwise, or if that fails, move its files.
+            if (In(entry).OwnsAll && Libc.Rename(entry, moved) == 0) continue;
+            DurableFile.CreateDirectory(moved);
+            In(entry).MoveTo(moved);
+            Disks.RemoveIfEmpty(entry);
         }
 
         Disks.Sync(target);
@@ -127,6 +137,7 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
 
     private OwnedFiles In(string folder) => new(folder, Names, $"{Below}{Path.GetFileName(folder)}/");
 
+    /// <summary>Matches the relative path of a file or folder that PostgreSQL owns in a data directory.</summary>
     [GeneratedRegex(@"^(base" + Databases + "|global" + Relations + @"|pg_tblspc(/\d+(/PG_\d+_\d+" + Databases + ")?)?"
         + "|pg_(commit_ts|notify|serial|subtrans|twophase|xact|multixact(/members|/offsets)?)(/[0-9A-F]+)?"
         + "|pg_(dynshmem|logical|replslot|snapshots|stat)(/.*)?"
@@ -134,6 +145,7 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> Name
         + @"|(standby|recovery)\.signal|promote|ocf\.id)\z", RegexOptions.ExplicitCapture)]
     private static partial Regex DataNames();
 
+    /// <summary>Matches the relative path of a file or folder that PostgreSQL owns in a WAL folder.</summary>
     [GeneratedRegex("^(" + WalFile + "|archive_status(/" + WalFile + @"\.(ready|done))?|summaries(/\w+\.summary)?"
         + @"|xlogtemp\.\d+|RECOVERYXLOG|RECOVERYHISTORY)\z", RegexOptions.ExplicitCapture)]
     private static partial Regex WalNames();

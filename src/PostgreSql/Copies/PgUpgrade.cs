@@ -7,6 +7,8 @@ namespace Ocf.PostgreSql;
 /// The paths of the keeper that runs the upgrade. The temporary servers read their configuration from its folder, which
 /// is how a stop finds them.
 /// </param>
+/// <param name="old">The paths of the old version.</param>
+/// <param name="next">The paths of the new version.</param>
 internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths next, string user)
 {
     private const string Output = "pg_upgrade_output.d";
@@ -28,17 +30,18 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
     public void Prepare(ServerPrograms programs, string data, string? wal, string settings)
     {
         var control = ControlFile.Read(old);
-        string[] checksums = control.NumberOf("Data page checksum version") != 0 ? ["--data-checksums"]
-            : ServerPaths.VersionOf(programs) >= 18 ? ["--no-data-checksums"]
-            : [];
+        // The new database must use checksums exactly if the old one does. From version 18 on they are the default.
+        string[] checksums = [];
+        if (control.NumberOf("Data page checksum version") != 0) checksums = ["--data-checksums"];
+        else if (ServerPaths.VersionOf(programs) >= 18) checksums = ["--no-data-checksums"];
         var isSharedWithGroup =
             !OperatingSystem.IsWindows() && File.GetUnixFileMode(old.Data).HasFlag(UnixFileMode.GroupRead);
+        string[] groupAccess = isSharedWithGroup ? ["--allow-group-access"] : [];
+        string[] walFolder = wal is null ? [] : [$"--waldir={wal}"];
         programs.Run(
         [
             "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
-            $"--wal-segsize={control.SegmentSize >> 20}", .. checksums,
-            .. isSharedWithGroup ? new[] { "--allow-group-access" } : [],
-            .. wal is null ? [] : new[] { $"--waldir={wal}" },
+            $"--wal-segsize={control.SegmentSize >> 20}", .. checksums, .. groupAccess, .. walFolder,
         ]);
         File.WriteAllText(own.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
         File.WriteAllText(OldConfig, $"include {ServerSettings.Quote(ServerSettings.FileOf(old))}\n{Isolation}");
@@ -57,14 +60,16 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
                 "postgres", "--single", "-D", old.Data, "-c", $"config_file={OldConfig}", "postgres");
     }
 
-    /// <param name="more">Further arguments.</param>
+    /// <summary>Runs <c>pg_upgrade</c>. If it fails, its log files are saved in the keeper's folder.</summary>
+    /// <param name="more">Further arguments for <c>pg_upgrade</c>.</param>
     public void Run(ServerPrograms programs, string data, params string[] more)
     {
+        const int maxErrorLines = 20;
         var outputLines = new List<string>();
         try
         {
-            // The servers that pg_upgrade starts must not inherit the keeper's lock, because a stop waits for that
-            // lock.
+            // The shell closes descriptor 3, the keeper's lock. The servers that pg_upgrade starts must not inherit
+            // it, because a stop waits for that lock.
             programs.Run(
                 Note,
                 [
@@ -89,7 +94,7 @@ internal sealed class PgUpgrade(ServerPaths own, ServerPaths old, ServerPaths ne
         bool Note(string line)
         {
             if (line.EndsWith(" ok", StringComparison.Ordinal)) outputLines.Clear();
-            else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && outputLines.Count < 20)
+            else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && outputLines.Count < maxErrorLines)
                 outputLines.Add(string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
             return false;
         }

@@ -3,16 +3,22 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Saves what a rewind or a copy would destroy. Each method can be repeated after a power loss.</summary>
+/// <summary>
+/// Moves the current data of a copy out of the way before a rewind, a new copy or a restore would destroy it, and later
+/// deletes it or puts it back. Each method can be repeated after a power loss.
+/// </summary>
 internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 {
+    /// <summary>The folder for data that is kept for the operator.</summary>
     public const string SetAside = "set-aside";
 
+    /// <summary>The folder for data that is deleted once the new copy is consistent.</summary>
     private const string Outdated = "outdated";
 
     private static readonly string[] Configuration =
         ["postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf"];
 
+    /// <summary>The target of <c>pg_wal</c> if that is a symbolic link; otherwise empty.</summary>
     public string WalLink =>
         new DirectoryInfo(paths.Wal).LinkTarget is { } target ? Path.Combine(paths.Data, target) : "";
 
@@ -20,6 +26,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     public string[] Tablespaces =>
         [.. OwnedFiles.TablespacesOf(paths.Data).Values.Union(RebuildMark.Read(paths)?.Tablespaces ?? [])];
 
+    /// <summary>A fresh path, named after the current time, at which data can be set aside.</summary>
     public string NewPlace => paths.InHome($"{SetAside}/data-{Now}");
 
     /// <summary>Where release 0.3.0 has saved the operator's files during a repair.</summary>
@@ -34,6 +41,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     public void SetWalAside(string[] files, int timeline, ulong fork)
     {
         var inHome = paths.InHome($"{SetAside}/wal-{timeline}-{CopyWords.Lsn(fork).Replace('/', '-')}");
+        // Prefer a folder on the disk of the WAL, and fall back to the agent's own folder.
         string[] places = [Disks.Near(paths.Wal, paths, inHome), inHome];
         var folder = Array.Find(places, each => ShortageIn(each) is null) ?? throw new IOException(ShortageIn(inHome));
         CopyInto(folder, files);
@@ -82,9 +90,11 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         aside = mark switch
         {
             null => isOnlyBehind ? paths.InHome($"{Outdated}/{Now}") : aside,
+            // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
-            // New data has no control file here before it is complete, so data that has one may be an operator's.
+            // Unfinished new data has no control file in this folder, so data that has one may be an operator's.
             { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => aside,
+            // The leftovers of an unfinished rebuild have no destination, and are deleted.
             _ => "",
         };
         mark = new RebuildMark(RebuildStage.Clearing, aside, WalLink, Tablespaces);
@@ -93,9 +103,12 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         Move(OwnedFiles.Data(paths.Data).Only("PG_VERSION"), "data");
         var links = OwnedFiles.TablespacesOf(paths.Data);
         foreach (var (index, folder) in mark.Tablespaces.Index())
-            Move(
-                OwnedFiles.Tablespace(folder, paths),
-                $"tablespace-{links.FirstOrDefault(each => each.Value == folder).Key ?? $"{index}"}");
+        {
+            var files = OwnedFiles.Tablespace(folder, paths);
+            var oid = links.FirstOrDefault(each => each.Value == folder).Key;
+            Move(files, $"tablespace-{oid ?? $"{index}"}");
+        }
+
         Move(OwnedFiles.Wal(paths.Wal), WalLink == "" ? "data/pg_wal" : "wal");
         Move(OwnedFiles.Data(paths.Data), "data");
         return mark with { Aside = "" };
@@ -181,6 +194,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         Disks.RemoveIfEmpty(outdated);
     }
 
+    /// <summary>Copies the entries into the folder and syncs them. Batches keep the command lines short.</summary>
     private void CopyInto(string folder, IEnumerable<string> entries)
     {
         DurableFile.CreateDirectory(folder);

@@ -16,7 +16,10 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     private readonly Stopwatch _stall = new();
     private ulong _flushed;
     private ulong? _barrier;
+
+    /// <summary>Whether commits may have waited for no standby since the last barrier.</summary>
     private bool _wasAlone;
+
     private int _overrides = server.Overrides;
 
     public CopyDetails Details => new() { Stall = _stall.Elapsed };
@@ -31,13 +34,15 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// <param name="isApplied">See <see cref="ManagedServer.TryApply"/>.</param>
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
     {
+        // Somebody else has changed the agent's settings, so the rule may not have been in force meanwhile.
         if (_overrides != server.Overrides)
         {
             _overrides = server.Overrides;
             _barrier = null;
             _wasAlone = true;
         }
-        // The view pg_stat_replication would wait for a lock on pg_authid.
+        // Query the functions directly, because the view pg_stat_replication would wait for a lock on pg_authid.
+        // The columns are: 0 name, 1 flushed LSN, 2 is synchronous, 3 is a streaming copy of ours, 4 replayed LSN.
         var senders = server.Query($"""
             select application_name, flush_lsn, sync_priority > 0,
                 sender.state = 'streaming' and pg_get_userbyid(usesysid) = '{ReplicationLogin.Role}'
@@ -60,12 +65,18 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             where name is not null && sender[3] == "t"
             orderby name.Value.Node.Index
             select new WalStream(name.Value, WalText.LsnOf(sender[1]), WalText.LsnOf(sender[4]));
+        var isFlushSlow = _stall.Elapsed > PrimaryRules.SlowFlush;
         return copy with
         {
-            Server = ServerState.Primary, Position = new(timeline, flushed), NewestTimeline = timeline,
-            Rule = server.Rule, Barrier = _barrier, Streams = [.. streams.Take(NodeSet.Capacity)],
-            IsFinal = false, Forks = history.LastForks,
-            Fault = _stall.Elapsed > PrimaryRules.SlowFlush ? "a write to its disk hangs, so commits wait" : copy.Fault,
+            Server = ServerState.Primary,
+            Position = new(timeline, flushed),
+            NewestTimeline = timeline,
+            Rule = server.Rule,
+            Barrier = _barrier,
+            Streams = [.. streams.Take(NodeSet.Capacity)],
+            IsFinal = false,
+            Forks = history.LastForks,
+            Fault = isFlushSlow ? "a write to its disk hangs, so commits wait" : copy.Fault,
         };
     }
 
@@ -81,9 +92,11 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
                 where lower(wait_event) in ('walwrite', 'walsync', 'walinitwrite', 'walinitsync'))
             """)[0];
         var flushed = WalText.LsnOf(row[0]);
-        if (flushed == _flushed && row[1] == "t") _stall.Start();
+        var isWritingWal = row[1] == "t";
+        if (flushed == _flushed && isWritingWal) _stall.Start();
         else _stall.Reset();
-        return _flushed = flushed;
+        _flushed = flushed;
+        return flushed;
     }
 
     /// <summary>
@@ -104,9 +117,12 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// Whether all WAL senders apply the current rule. Each sender reloads the rule on its own, and until then releases
     /// commits by the old one.
     /// </summary>
-    private bool IsObeyedBy(List<string[]> senders) =>
-        senders.All(each => each[2] != "t" || server.Rule.Awaited.Select(ServerSettings.NameOf).Contains(each[0]))
-        && (!_wasAlone || HasCheckpointerReloaded());
+    private bool IsObeyedBy(List<string[]> senders)
+    {
+        var synchronousNames = senders.Where(sender => sender[2] == "t").Select(sender => sender[0]);
+        return synchronousNames.All(name => server.Rule.Awaited.Select(ServerSettings.NameOf).Contains(name))
+            && (!_wasAlone || HasCheckpointerReloaded());
+    }
 
     /// <summary>
     /// Whether the checkpointer has reloaded the configuration. Commits do not wait for synchronous standbys until it
@@ -116,7 +132,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     {
         const string resting = "select pid from pg_stat_get_activity(null) where backend_type = 'checkpointer' "
             + "and wait_event in ('CheckpointerMain', 'CheckpointWriteDelay')";
-        return server.Query(resting) is [[var process]] && ServerOptions.NumberOf(process) is { } id
-            && new ServerProcess(id).HasLooped() && server.Query(resting) is [_];
+        if (server.Query(resting) is not [[var process]] || ServerOptions.NumberOf(process) is not { } id) return false;
+        return new ServerProcess(id).HasLooped() && server.Query(resting) is [_];
     }
 }

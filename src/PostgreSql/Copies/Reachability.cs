@@ -19,10 +19,12 @@ internal sealed class Reachability(NodeId self)
     private CopyNode[] _unreached = [];
     private NodeSet _probed;
 
+    /// <summary>Starts a probe if one is due, and adds the latest result to the copy's state.</summary>
     public LocalCopy AddTo(LocalCopy copy, CopyContext context)
     {
-        // A single copy may be meant for local clients.
-        var nodes = copy.Server < ServerState.Standby || context.Nodes.Length < 2
+        // Do not probe a database with a single copy, which may be meant for local clients only.
+        var skipsProbe = copy.Server < ServerState.Standby || context.Nodes.Length < 2;
+        var nodes = skipsProbe
             ? NodeSet.Empty
             : copy.Streams.Aggregate(NodeSet.Of(self), (all, each) => all + each.Copy.Node);
         if (nodes != _probed || _sinceProbe.Elapsed > Pause)
@@ -36,6 +38,7 @@ internal sealed class Reachability(NodeId self)
         }
 
         if (_probe is { IsCompletedSuccessfully: true }) _unreached = _probe.Result;
+        // Report only one node, and prefer this one.
         if (_unreached.MaxBy(each => each.Id == self) is not { } node) return copy;
         var fault = $"{(node.Id == self ? "it" : $"its standby on {node.Name}")} cannot be reached at "
             + $"{string.Join(" or ", node.Addresses)}, port {context.Options.Port}: correct listen_addresses there "

@@ -48,6 +48,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         RebuildMark.Remove(paths);
     }
 
+    /// <summary>Rewinds a diverged copy with <c>pg_rewind</c>, after saving the WAL that only this copy has.</summary>
+    /// <param name="end">The end of this copy's WAL.</param>
+    /// <param name="fork">The LSN at which this copy diverged from the upstream.</param>
     public void Rewind(UpstreamServer upstream, WalPosition end, ulong fork)
     {
         var source = new RepairSource(paths, upstream, work.Cancellation);
@@ -64,10 +67,12 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         if (!TryStopPast(fork)) throw GiveUp(source, $"the server does not stop cleanly; see {paths.Log}");
         _unarchived.EnqueueReady();
         if (!_unarchived.IsEmpty) _unarchived.Unshare(source.WalNames());
-        for (var waiting = Stopwatch.StartNew(); ; work.Cancellation.WaitHandle.WaitOne(Pause))
+        var waiting = Stopwatch.StartNew();
+        while ((source.FindRefusal() ?? RunRewind(upstream, staged, spaces)) is { } why)
         {
-            if ((source.FindRefusal() ?? RunRewind(upstream, staged, spaces)) is not { } why) break;
+            // Only a failure to connect is retried.
             if (!why.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout) throw GiveUp(source, why);
+            work.Cancellation.WaitHandle.WaitOne(Pause);
         }
 
         Finish(upstream, source, server.Context.Settings.HasArchive);
@@ -88,6 +93,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         var backup = history is null ? null : backups.Choose(DatabaseGoal.Latest, upstream.System, history);
         if (new DataParts(paths).FindUnmounted() is { } unmounted) throw new IOException(unmounted);
         DurableFile.CreateDirectory(paths.Data);
+        // Reading any setting throws if this node's configuration does not load, before the data is touched.
         if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
         Previous.RestoreOwnFiles();
@@ -160,14 +166,17 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         return staged;
     }
 
+    /// <summary>Throws if the disks have no room for a full copy.</summary>
     /// <returns>The size of the copy in bytes.</returns>
     private long CheckRoomForCopy(RepairSource source)
     {
         var sizes = source.Sizes(isForRewind: false);
         var needs = sizes.Select(each => (PartOf(each.Key, source.Tablespaces).Folder, each.Value));
-        return Disks.FindShortage(needs) is { } shortage ? throw new IOException(shortage) : sizes.Values.Sum();
+        if (Disks.FindShortage(needs) is { } shortage) throw new IOException(shortage);
+        return sizes.Values.Sum();
     }
 
+    /// <summary>Returns why a rewind would fail (too little space, or unreadable source files), or null.</summary>
     private string? FindRewindObstacle(RepairSource source, Dictionary<string, string> spaces)
     {
         try
@@ -183,10 +192,12 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         }
     }
 
-    private OwnedFiles PartOf(string name, Dictionary<string, string> spaces) =>
-        spaces.TryGetValue(name, out var folder) ? OwnedFiles.Tablespace(folder, paths)
-        : name == "pg_wal" ? OwnedFiles.Wal(paths.Wal)
-        : OwnedFiles.Data(paths.Data);
+    /// <summary>Returns the local files of a part that <see cref="RepairSource.Sizes"/> names.</summary>
+    private OwnedFiles PartOf(string name, Dictionary<string, string> spaces)
+    {
+        if (spaces.TryGetValue(name, out var folder)) return OwnedFiles.Tablespace(folder, paths);
+        return name == "pg_wal" ? OwnedFiles.Wal(paths.Wal) : OwnedFiles.Data(paths.Data);
+    }
 
     /// <summary>
     /// Stops the server cleanly, with a control file that records a position at or past the fork. <c>pg_rewind</c>
@@ -195,14 +206,14 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     private bool TryStopPast(ulong fork)
     {
+        const int maxStarts = 2;
         for (var starts = 0; ; starts++)
         {
             server.Stop(NewData.SilenceTimeout);
             var control = ControlFile.Read(paths);
-            if (control.State.StartsWith("shut down", StringComparison.Ordinal)
-                && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork))
-                return true;
-            if (starts == 2) return false;
+            var isShutDown = control.State.StartsWith("shut down", StringComparison.Ordinal);
+            if (isShutDown && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork)) return true;
+            if (starts == maxStarts) return false;
             server.Start();
             work.TryReplayUntil(() => server.IsConsistent() && work.Startup is { IsOutOfWal: true });
         }
@@ -266,6 +277,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             throw new IOException($"its replay stands still: {new Postmaster(paths).LastLogMessage}; see {paths.Log}");
         Previous.Release();
 
-        void FetchMore() => next = next is { } from ? fetch.Run(from) : null;
+        void FetchMore()
+        {
+            if (next is { } from) next = fetch.Run(from);
+        }
     }
 }

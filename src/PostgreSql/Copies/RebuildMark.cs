@@ -2,10 +2,12 @@ using Ocf.Real;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>The stage of a rebuild. No server may start on the data directory while one is under way.</summary>
+/// <summary>
+/// The stage of a rebuild. While one is under way, only its own job may start a server on the data directory.
+/// </summary>
 internal enum RebuildStage
 {
-    /// <summary>The former content is moved away.</summary>
+    /// <summary>The previous content is being moved away.</summary>
     Clearing,
 
     /// <summary><c>initdb</c> is writing the data.</summary>
@@ -38,11 +40,12 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
     public static RebuildMark? Read(ServerPaths paths)
     {
         if (!File.Exists(FileOf(paths))) return null;
-        if (ServerFiles.Read(FileOf(paths)).Split('\n') is not [var word, var birth, var aside, var link, .. var rest]
+        var lines = ServerFiles.Read(FileOf(paths)).Split('\n');
+        if (lines is not [var word, var birth, var aside, var link, .. var rest]
             || !Enum.TryParse<RebuildStage>(word, out var stage))
             throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
-        var isReplaced = stage is RebuildStage.Clearing or RebuildStage.Repairing && paths.HasData
-            && birth != BirthOf(paths);
+        var isStageWithData = stage is RebuildStage.Clearing or RebuildStage.Repairing;
+        var isReplaced = isStageWithData && paths.HasData && birth != BirthOf(paths);
         return isReplaced ? null : new RebuildMark(stage, aside, link, rest);
     }
 

@@ -10,7 +10,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, CancellationToken cancellation)
 {
-    /// <summary>For work that grows with the database.</summary>
+    /// <summary>The timeout of queries whose duration grows with the size of the database.</summary>
     private static readonly TimeSpan LongTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>The folders of the source's archive queue, relative to its data directory.</summary>
@@ -39,28 +39,32 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         }
     }
 
-    /// <summary>The text of its history file for that timeline; null if it has none.</summary>
-    public string? HistoryFile(int timeline) =>
-        Query($"select encode(pg_read_binary_file('pg_wal/{timeline:X8}.history', 0, 1e7::int, true), 'hex')")
-            is [.., not "" and var bytes]
-            ? Encoding.UTF8.GetString(Convert.FromHexString(bytes))
-            : null;
+    /// <summary>Returns the text of the source's history file for that timeline; null if it has none.</summary>
+    public string? HistoryFile(int timeline)
+    {
+        var lines =
+            Query($"select encode(pg_read_binary_file('pg_wal/{timeline:X8}.history', 0, 1e7::int, true), 'hex')");
+        if (lines is not [.., var bytes] || bytes == "") return null;
+        return Encoding.UTF8.GetString(Convert.FromHexString(bytes));
+    }
 
     /// <summary>Fetches a segment that the primary has removed from its WAL, and has not archived yet.</summary>
-    /// <returns>False if its queue for the archive does not have that name.</returns>
+    /// <returns>False if the source's archive queue has no file of that name.</returns>
     public bool TryFetchUnarchived(string name, ulong bytes, string file) =>
         TryFetch([.. QueueFolders.Select(folder => $"{folder}/{name}")], bytes, file);
 
-    /// <summary>Fetches a segment from its queue or its WAL. The segment may be incomplete.</summary>
-    public bool TryFetchSegment(string name, ulong bytes, string file) => TryFetch(
-        [
-            .. from suffix in (string[])["", ".partial"]
-               from folder in QueueFolders.Append("pg_wal")
-               select $"{folder}/{name}{suffix}",
-        ],
-        bytes, file);
+    /// <summary>Fetches a segment from the source's archive queue or WAL. The segment may be incomplete.</summary>
+    public bool TryFetchSegment(string name, ulong bytes, string file)
+    {
+        string[] suffixes = ["", ".partial"];
+        var candidates =
+            from suffix in suffixes
+            from folder in QueueFolders.Append("pg_wal")
+            select $"{folder}/{name}{suffix}";
+        return TryFetch([.. candidates], bytes, file);
+    }
 
-    /// <summary>The segments and history files that wait for the archive there.</summary>
+    /// <summary>Lists the segments and history files that wait to be archived on the source.</summary>
     public string[] UnarchivedNames() => Query($$"""
         select string_agg(distinct replace(name, '.ready', ''), '/')
         from unnest(array['{{string.Join("', '", QueueFolders)}}', 'pg_wal/archive_status']) folder,
@@ -79,17 +83,20 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     /// </summary>
     public void CheckVersion()
     {
-        if (Query("select current_setting('server_version_num')::int / 10000")[^1] is var version
-            && version != $"{ServerPaths.VersionIn(paths.Home)}")
+        var version = Query("select current_setting('server_version_num')::int / 10000")[^1];
+        if (version != $"{ServerPaths.VersionIn(paths.Home)}")
             throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
     }
 
     public void Checkpoint() => Query("checkpoint", LongTimeout);
 
+    /// <summary>Makes the source write a WAL record, by committing a transaction that has an id.</summary>
     public void WriteRecord() => Query("select pg_current_xact_id()");
 
+    /// <summary>Makes the source switch to a new WAL segment.</summary>
     public void CompleteSegment() => Query("select pg_switch_wal()");
 
+    /// <summary>Lists the segments and history files in the source's WAL folder.</summary>
     public string[] WalNames() =>
         Query("select string_agg(name, '/') from pg_ls_dir('pg_wal', false, false) name where name ~ '^[0-9A-F]{8}'")
             [^1].Split('/');
@@ -117,6 +124,10 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     /// If true, all links are followed and all files count, as in a rewind. The query then fails at a file that the
     /// server cannot read, before a rewind would fail halfway. If false, only logged relations count.
     /// </param>
+    /// <remarks>
+    /// The query walks the data directory recursively, and sums the sizes by part. It tests whether a file is readable
+    /// by reading zero bytes of it, and recognises an unlogged relation by its <c>_init</c> fork.
+    /// </remarks>
     public Dictionary<string, long> Sizes(bool isForRewind) => Pairs(Query($"""
         set jit = off;
         with recursive files(path, size, isdir) as (
@@ -135,10 +146,12 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         where {isForRewind} or not unlogged group by 1
         """, LongTimeout)).ToDictionary(each => each.Key, each => long.Parse(each.Value, CultureInfo.InvariantCulture));
 
+    /// <summary>Parses the rows of a query with two columns, which <c>psql</c> separates by a vertical bar.</summary>
     private static IEnumerable<(string Key, string Value)> Pairs(List<string> lines) =>
         lines.Select(each => each.Split('|', 2)).Where(each => each.Length == 2).Select(each => (each[0], each[1]));
 
-    /// <param name="places">The first of these files that exists is fetched.</param>
+    /// <summary>Downloads a file in chunks. Returns false if it does not exist or is shorter than expected.</summary>
+    /// <param name="places">Paths on the source. The first of them that exists is fetched.</param>
     private bool TryFetch(string[] places, ulong bytes, string file)
     {
         const int chunkBytes = 4 << 20;
@@ -146,8 +159,8 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         while ((ulong)copy.Length < bytes)
         {
             var reads = places.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
-            if (Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')") is not [.., not "" and var chunk])
-                return false;
+            var lines = Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')");
+            if (lines is not [.., var chunk] || chunk == "") return false;
             copy.Write(Convert.FromHexString(chunk));
         }
 

@@ -8,23 +8,27 @@ namespace Ocf.PostgreSql;
 /// data is set aside, and removed once the cluster has adopted the new data or the previous data is back. While it
 /// exists, the copy counts as partial. Each method can be repeated after a power loss.
 /// </summary>
-/// <param name="Aside">Where the former data is.</param>
+/// <param name="Data">The procedure and, once the new data is complete, the identity of that data.</param>
+/// <param name="Aside">The path at which the previous data is set aside.</param>
 /// <param name="IsReturning">
 /// The new data has been deleted, so whatever is in the data directory is the previous data.
 /// </param>
 internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsReturning = false)
 {
-    public static ReplacementMark? Read(ServerPaths paths) => ServerFiles.Read(FileOf(paths)).Split('\n') switch
+    /// <summary>Returns the mark, or null if there is none.</summary>
+    public static ReplacementMark? Read(ServerPaths paths)
     {
-        [""] => null,
-        [var procedure, var id, var system, var timeline, var aside, var direction, .. var more] => new(
-            new(WalText.Hex(procedure), WalText.Hex(id), WalText.Hex(system), (int)WalText.Hex(timeline))
-            {
-                Aside = aside, Result = DatabaseKeys.Parse<RestoreResult>(more.FirstOrDefault()),
-            },
-            aside, direction == "back"),
-        _ => throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away"),
-    };
+        var lines = ServerFiles.Read(FileOf(paths)).Split('\n');
+        if (lines is [""]) return null;
+        if (lines is not [var procedure, var id, var system, var timeline, var aside, var direction, .. var more])
+            throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
+        var replacement = new Replacement(
+            WalText.Hex(procedure), WalText.Hex(id), WalText.Hex(system), (int)WalText.Hex(timeline))
+        {
+            Aside = aside, Result = DatabaseKeys.Parse<RestoreResult>(more.FirstOrDefault()),
+        };
+        return new ReplacementMark(replacement, aside, IsReturning: direction == "back");
+    }
 
     /// <summary>Sets the data aside, or deletes what an earlier attempt has made.</summary>
     public static ReplacementMark Begin(ServerPaths paths, NewData work, ulong procedure)
@@ -49,6 +53,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
         (this with { Data = made }).Write(paths);
     }
 
+    /// <summary>Ends the replacement and keeps the new data, which the cluster has adopted.</summary>
     public static void Adopt(ServerPaths paths)
     {
         new CarriedFiles(paths).Discard();
@@ -56,6 +61,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
         DurableFile.Delete(FileOf(paths));
     }
 
+    /// <summary>Ends the replacement by deleting the new data and moving the previous data back.</summary>
     public void PutBack(ServerPaths paths)
     {
         var previous = new PreviousData(paths, new ServerPrograms(paths));
@@ -78,8 +84,11 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRe
 
     private static string FileOf(ServerPaths paths) => paths.InHome("replacement");
 
-    private void Write(ServerPaths paths) => ServerFiles.WriteIfChanged(
-        FileOf(paths),
-        $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n"
-            + (IsReturning ? "back" : "on") + (Data.Result is { } result ? $"\n{DatabaseKeys.TextOf(result)}" : ""));
+    private void Write(ServerPaths paths)
+    {
+        var fields = $"{Data.Procedure:x}\n{Data.Id:x}\n{Data.System:x}\n{Data.Timeline:x}\n{Aside}\n";
+        var direction = IsReturning ? "back" : "on";
+        var resultLine = Data.Result is { } result ? $"\n{DatabaseKeys.TextOf(result)}" : "";
+        ServerFiles.WriteIfChanged(FileOf(paths), fields + direction + resultLine);
+    }
 }

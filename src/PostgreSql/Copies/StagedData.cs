@@ -20,7 +20,7 @@ internal sealed class StagedData(
 
     public string Wal => In(paths.Wal);
 
-    /// <summary>Makes <c>pg_basebackup</c> write the tablespaces here.</summary>
+    /// <summary>The arguments that make <c>pg_basebackup</c> write the tablespaces to the staging area.</summary>
     public IEnumerable<string> Mappings => tablespaces.Select(each =>
         $"--tablespace-mapping={each.Value.Replace("=", @"\=")}={Tablespace(each.Key).Replace("=", @"\=")}");
 
@@ -29,7 +29,8 @@ internal sealed class StagedData(
     /// <summary>Deletes what is staged in that folder.</summary>
     public static void Discard(string folder, string purpose = ForRepair)
     {
-        if (Disks.KeptIn(folder, purpose) is var staged && Directory.Exists(staged)) ServerFiles.Remove(staged);
+        var staged = Disks.KeptIn(folder, purpose);
+        if (Directory.Exists(staged)) ServerFiles.Remove(staged);
         Disks.RemoveIfEmpty(Path.Combine(folder, Disks.KeptName));
     }
 
@@ -51,19 +52,27 @@ internal sealed class StagedData(
     public IEnumerable<string> FindWrittenTablespaces()
     {
         var since = Libc.BirthOf(Data);
+        // Each line of this file has an OID and a folder.
         var mapped = ServerFiles.Read(Path.Combine(Data, "tablespace_map")).Split('\n')
             .Select(line => line.Split(' ', 2)[^1]);
-        return mapped.Concat(OwnedFiles.TablespacesOf(Data).Values).Where(folder =>
-            folder.StartsWith('/') && Directory.Exists(folder) && since != 0
-            && Directory.GetDirectories(folder, $"PG_{ServerPaths.VersionIn(paths.Home)}_*") is [var own]
-            && Libc.BirthOf(own) >= since);
+        return mapped.Concat(OwnedFiles.TablespacesOf(Data).Values).Where(IsWrittenByBackup);
+
+        bool IsWrittenByBackup(string folder)
+        {
+            if (!folder.StartsWith('/') || !Directory.Exists(folder) || since == 0) return false;
+            var versionFolders = Directory.GetDirectories(folder, $"PG_{ServerPaths.VersionIn(paths.Home)}_*");
+            return versionFolders is [var own] && Libc.BirthOf(own) >= since;
+        }
     }
 
     /// <summary>Checks that each folder is writable and can be moved. Changes no data.</summary>
     public void Check()
     {
-        foreach (var part in tablespaces.Values.Select(each => OwnedFiles.Tablespace(each, paths))
-            .Append(OwnedFiles.Wal(paths.Wal)).Append(OwnedFiles.Data(paths.Data)))
+        var parts = tablespaces.Values
+            .Select(each => OwnedFiles.Tablespace(each, paths))
+            .Append(OwnedFiles.Wal(paths.Wal))
+            .Append(OwnedFiles.Data(paths.Data));
+        foreach (var part in parts)
         {
             try
             {
@@ -106,12 +115,16 @@ internal sealed class StagedData(
     {
         var owns = OwnedFiles.Data(Data).Names;
         foreach (var entry in ServerFiles.EntriesOf(Data))
-            if (Path.GetFileName(entry) is var name && !owns(name) && !Path.Exists(paths.InData(name)))
-                Disks.Rename(entry, paths.InData(name));
+        {
+            var name = Path.GetFileName(entry);
+            if (!owns(name) && !Path.Exists(paths.InData(name))) Disks.Rename(entry, paths.InData(name));
+        }
     }
 
     /// <summary>Moves what PostgreSQL owns to the real folders, and deletes the rest, which is the source's.</summary>
-    /// <param name="mark">Written for the new data before that can pass for a database.</param>
+    /// <param name="mark">
+    /// Written just before <c>PG_VERSION</c> is moved, which makes the new data count as a database.
+    /// </param>
     public void Install(RebuildMark mark)
     {
         foreach (var (oid, folder) in tablespaces)

@@ -8,20 +8,25 @@ namespace Ocf.PostgreSql;
 /// makes progress. It uses a SQL session if there is one, which is cheaper, and otherwise inspects the files and
 /// processes.
 /// </summary>
-/// <param name="stored">The end of the WAL at the start of the server; null if it has started attached.</param>
+/// <param name="stored">
+/// The end of the WAL on disk when the server started; null if it was started with an upstream to stream from.
+/// </param>
 internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEnd? stored)
 {
-    /// <summary>A streaming standby with more WAL to replay is a slow candidate.</summary>
+    /// <summary>A streaming standby with more bytes of WAL left to replay would be slow to promote.</summary>
     private const ulong LongBacklog = 256 << 20;
 
-    /// <summary>By default a query may hold up the replay for 30 s.</summary>
+    /// <summary>The time after which replay counts as stuck. By default a query may hold it up for 30 s.</summary>
     private static readonly TimeSpan StuckReplay = TimeSpan.FromSeconds(40);
 
     private static readonly TimeSpan ReadPause = TimeSpan.FromSeconds(1);
 
     private readonly WalFolder _wal = new(paths.Wal);
     private readonly Stopwatch _stall = new(), _silence = new(), _sinceRead = Stopwatch.StartNew();
+
+    /// <summary>The final end of the WAL; null while more WAL may arrive.</summary>
     private WalEnd? _end = stored;
+
     private WalPosition _position = stored?.Position ?? default;
     private ServerProcess? _receiver;
     private string? _traffic;
@@ -30,7 +35,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 
     public CopyDetails Details { get; private set; } = new();
 
-    /// <param name="isFetching">A job adds WAL from the archive.</param>
+    /// <summary>Returns the copy with the standby's current state, and updates <see cref="Details"/>.</summary>
+    /// <param name="isFetching">Whether a job is adding WAL from the archive.</param>
     public LocalCopy Observe(LocalCopy copy, bool isFetching)
     {
         var isAttached = server.IsAttached;
@@ -38,21 +44,33 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         // A query that blocks replay is cancelled after a detach, so restart the stall timer to allow for that.
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
-        if (isAttached || isFetching || replay?.Lsn > _end?.Position.Lsn) _end = null;
+        var mayWalGrow = isAttached || isFetching;
+        if (mayWalGrow || replay?.Lsn > _end?.Position.Lsn) _end = null;
         var hasMoved = replay is not null && UpdateProgress(replay.Lsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
-        if (!isAttached && !isFetching) _end ??= TryFreeze();
+        if (!mayWalGrow) _end ??= TryFreeze();
         _position = _end?.Position ?? _position;
 
         var hasWork = replay is null || replay.Lsn < (_end?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
-        var startup = hasMoved || (!hasWork && isStreaming) ? null : StartupOf(replay);
+        // The startup process is inspected only if replay may be stalled.
+        var isHealthy = hasMoved || (!hasWork && isStreaming);
+        var startup = isHealthy ? null : StartupOf(replay);
         var isOutOfWal = startup is { IsOutOfWal: true };
         var isBusy = hasMoved || startup is { IsBusy: true } || (replay is null && !isOutOfWal && HasWorked(startup));
-        if (replay is null) hasWork = !isAttached && !isOutOfWal;
-        // The startup process may have gone to sleep without the last WAL of its receiver.
-        else if (hasWork && isOutOfWal && _end is not null) startup?.Signal(Postmaster.Reload);
+        if (replay is null)
+        {
+            hasWork = !isAttached && !isOutOfWal;
+        }
+        else if (hasWork && isOutOfWal && _end is not null)
+        {
+            // Wake the startup process, which may have gone to sleep without the last WAL of its receiver.
+            startup?.Signal(Postmaster.Reload);
+        }
+
         hasWork |= startup is { IsStopped: true };
-        Time(_stall, (!isAttached && !isFetching && _end is null) || (hasWork && startup is not null && !isBusy));
+        var awaitsFinalEnd = !mayWalGrow && _end is null;
+        var isReplayStalled = hasWork && startup is not null && !isBusy;
+        Time(_stall, awaitsFinalEnd || isReplayStalled);
         Time(_silence, isAttached && !isStreaming && !isBusy);
 
         var newest = _wal.NewestTimeline;
@@ -68,16 +86,23 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         {
             Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
             NewestTimeline = newest, Forks = history.LastForks, IsFinal = _end is not null, IsStreaming = isStreaming,
-            IsReplaying = isAttached ? isStuck || replay?.Received > replay?.Lsn + LongBacklog : hasWork,
-            Fault = isPaused ? "its replay is paused: restart it, or call pg_wal_replay_resume()"
-                : isStuck ? "its replay stands still: end the query that holds it up, or restart it"
-                : copy.Fault,
+            IsReplaying = isAttached ? isStuck || HasLongBacklog(replay) : hasWork,
+            Fault = DescribeReplayFault(isPaused, isStuck) ?? copy.Fault,
         };
     }
 
     /// <summary>Discards the cached end of the WAL, which may have grown since it was last observed.</summary>
     public void ForgetEnd() => _end = null;
 
+    private static bool HasLongBacklog(Replay? replay) => replay?.Received > replay?.Lsn + LongBacklog;
+
+    private static string? DescribeReplayFault(bool isPaused, bool isStuck)
+    {
+        if (isPaused) return "its replay is paused: restart it, or call pg_wal_replay_resume()";
+        return isStuck ? "its replay stands still: end the query that holds it up, or restart it" : null;
+    }
+
+    /// <summary>Makes the stopwatch measure how long a condition has held without interruption.</summary>
     private static void Time(Stopwatch watch, bool isOn)
     {
         if (isOn) watch.Start();
@@ -87,10 +112,13 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <returns>Whether the replay has moved.</returns>
     private bool UpdateProgress(ulong replayed)
     {
-        // No function of SQL gives the timeline of the last record that was replayed.
-        if (replayed > _position.Lsn && _position.Timeline == _wal.NewestTimeline)
-            _position = _position with { Lsn = replayed };
-        else if (replayed > _position.Lsn) ReadWal();
+        if (replayed > _position.Lsn)
+        {
+            // No SQL function gives the timeline of the last replayed record, so read the WAL if it may have changed.
+            if (_position.Timeline == _wal.NewestTimeline) _position = _position with { Lsn = replayed };
+            else ReadWal();
+        }
+
         var before = _replayed;
         _replayed = replayed;
         return replayed != before;
@@ -120,7 +148,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         _receiver = server.Processes[ServerProcess.Receiver].FirstOrDefault();
         ReadWal();
         _sinceRead.Restart();
-        return _isReceiving = _receiver is not null && _receiver == before;
+        _isReceiving = _receiver is not null && _receiver == before;
+        return _isReceiving;
     }
 
     /// <summary>
@@ -166,11 +195,15 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
                 case when pg_is_in_recovery() then pg_is_wal_replay_paused() end
             """);
         if (rows is not [var row]) return null;
+        // The last column is null, and so empty, on a server that is not in recovery.
         if (row[4] == "") throw new ServerEnded("the server was promoted, but not by the cluster");
         return new Replay(
             WalText.LsnOf(row[0]), WalText.LsnOf(row[1]), row[2] == "streaming", ServerOptions.NumberOf(row[3]),
             row[4] == "t");
     }
 
+    /// <param name="Lsn">The end of the replayed WAL.</param>
+    /// <param name="Received">The end of the received WAL.</param>
+    /// <param name="Startup">The id of the startup process.</param>
     private sealed record Replay(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);
 }

@@ -17,13 +17,14 @@ internal sealed class UpgradeJob(
     /// <summary>
     /// Checks that the upgrade can succeed. Runs on each node under the old version, and changes no data.
     /// </summary>
+    /// <param name="place">The new version and the location of its programs and data.</param>
     public void Check(ServerPlace place, bool isPrimary)
     {
         var next = FindPaths(place);
         if (next.Data == paths.Data) throw new IOException("the new version needs its own folder: add pgdata=PATH");
         if (new Postmaster(next).Id is not null)
             throw new IOException($"a server runs in {next.Data}: stop it, and disable its unit");
-        if (next.Owner != _context.Resource && (next.HasData ? !new DataFolder(next).IsPristine : HasFiles(next)))
+        if (next.Owner != _context.Resource && IsInUse(next))
             throw new IOException($"{next.Data} is in use: move it away, or add pgdata=PATH");
         // The data of an earlier, undone upgrade will be set aside, which requires all its parts.
         if (next.Owner == _context.Resource && new DataFolder(next).Observe().IsIncomplete)
@@ -53,10 +54,12 @@ internal sealed class UpgradeJob(
     public void CheckWayBack(ServerPlace place, NodeId self)
     {
         var old = FindPaths(place);
-        if (record.Former?.ProofOn(procedure.Nodes).Where(each => each.Node == self).ToList() is not [var needed])
-            return;
+        // Only a node whose old copy is needed for that election has anything to check.
+        var neededHere = record.Former?.ProofOn(procedure.Nodes).Where(each => each.Node == self).ToList();
+        if (neededHere is not [var needed]) return;
         if (!old.HasData) throw new IOException($"the data of version {place.Version} is gone from {old.Data}");
-        if (new DataFolder(old).Observe() is var copy && (copy.Data != CopyData.Whole || copy.Id != needed.Id))
+        var copy = new DataFolder(old).Observe();
+        if (copy.Data != CopyData.Whole || copy.Id != needed.Id)
             throw new IOException($"{old.Data} no longer has the copy from before the upgrade"
                 + (copy.Fault == "" ? "" : $": {copy.Fault}"));
         var common = new OperatorSettings(old, () => _context.Options).Common;
@@ -97,8 +100,8 @@ internal sealed class UpgradeJob(
             throw new IOException($"the agent still runs in {old.Data}");
         new Postmaster(old).Stop(ManagedServer.Timeout);
         var source = new DataFolder(old);
-        if (source.Observe() is var copy
-            && (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline))
+        var copy = source.Observe();
+        if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
             throw new IOException($"{old.Data} does not have the data of the last primary");
         var sizes = source.Sizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
@@ -128,10 +131,14 @@ internal sealed class UpgradeJob(
         mark.Complete(paths);
     }
 
-    private static bool HasFiles(ServerPaths next) =>
-        ServerFiles.EntriesOf(next.Data).Any(it => !OwnedFiles.MayPrecedeData(it));
+    /// <summary>Whether the data directory has a database that somebody has used, or any foreign files.</summary>
+    private static bool IsInUse(ServerPaths next) => next.HasData ? !new DataFolder(next).IsPristine : HasFiles(next);
 
-    /// <summary>Starts a server of that version with this node's settings, rules and files.</summary>
+    private static bool HasFiles(ServerPaths next) =>
+        ServerFiles.EntriesOf(next.Data).Any(entry => !OwnedFiles.MayPrecedeData(entry));
+
+    /// <summary>Starts a trial server of that version with this node's settings, rules and files.</summary>
+    /// <returns>The reason why it does not start; null if it starts.</returns>
     private string? Try(ServerPaths version, NodeConfiguration own, string settings)
     {
         var rules = ServerFiles.Read(own.RuleFiles["pg_hba.conf"]).Split('\n');
@@ -156,11 +163,17 @@ internal sealed class UpgradeJob(
         server.Stop(NewData.SilenceTimeout);
     }
 
+    /// <summary>Resolves the paths of the version at that place, and checks that its programs are installed.</summary>
     private ServerPaths FindPaths(ServerPlace place)
     {
         var context = _context.At(place);
         context.Options.Check();
-        if (context.Options.Programs is { } programs) (paths with { Programs = programs }).CheckPrograms(place.Version);
+        if (context.Options.Programs is { } programs)
+        {
+            var withNamedPrograms = paths with { Programs = programs };
+            withNamedPrograms.CheckPrograms(place.Version);
+        }
+
         ServerPaths found;
         try
         {
@@ -177,6 +190,7 @@ internal sealed class UpgradeJob(
         return found;
     }
 
+    /// <summary>Runs <c>pg_upgrade --check</c> against the running primary, with a temporary empty database.</summary>
     private void CheckDatabase(ServerPaths next, string settings)
     {
         const string freePort = "50433";

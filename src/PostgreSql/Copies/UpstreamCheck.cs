@@ -13,15 +13,18 @@ internal sealed class UpstreamCheck : IDisposable
     private readonly Stopwatch _sinceEnd = new();
     private readonly Task<UpstreamWal> _work;
 
+    /// <param name="end">The LSN at which the standby's WAL ends.</param>
+    /// <param name="wake">Called on another thread when the check has finished.</param>
     public UpstreamCheck(ServerPaths paths, UpstreamServer upstream, ulong end, ulong segmentSize, Action wake)
     {
         var programs = new ServerPrograms(paths, _limit.Token);
         _work = Background.Run(() => upstream.ReadWal(programs, end, segmentSize), wake);
     }
 
-    /// <summary>Null while it runs, and empty if it has succeeded.</summary>
+    /// <summary>The error message of the check; null while it runs, and empty if it has succeeded.</summary>
     public string? Fault => _work.IsCompleted ? _work.Exception?.InnerException?.Message ?? "" : null;
 
+    /// <summary>Returns the details with the check's result and the age of that result.</summary>
     public CopyDetails AddTo(CopyDetails details)
     {
         if (_work.IsCompleted) _sinceEnd.Start();

@@ -9,7 +9,7 @@ namespace Ocf.PostgreSql;
 /// <param name="System">The system identifier that its keeper has reported.</param>
 internal sealed record UpstreamServer(string Connection, ulong System)
 {
-    /// <summary>The connection string by which that copy streams.</summary>
+    /// <summary>Returns the connection string with which the given copy streams from this server.</summary>
     public string StreamFor(CopyName copy) => $"{Connection} application_name={ServerSettings.NameOf(copy)}";
 
     /// <summary>
@@ -32,6 +32,7 @@ internal sealed record UpstreamServer(string Connection, ulong System)
             throw new IOException("the source is not the primary of this database");
     }
 
+    /// <summary>Reads the server's timeline history, and whether it still has the WAL that a standby needs.</summary>
     /// <param name="end">Where the WAL of the standby ends.</param>
     public UpstreamWal ReadWal(ServerPrograms programs, ulong end, ulong segmentSize)
     {
@@ -42,19 +43,22 @@ internal sealed record UpstreamServer(string Connection, ulong System)
             where name like '________{WalFolder.SegmentOf(end, segmentSize)}' or name like '________.history'
             order by length(name) desc, name desc limit 100
             """).ConvertAll(line => line.Split('|'));
+        // The row of IDENTIFY_SYSTEM has the system identifier, the timeline, the flushed LSN and the database.
         if (rows.Find(row => row[0] == $"{System}") is not [_, var number, var lsn, _])
             throw new IOException("the server at that address has another database");
         var last = new WalPosition(ServerOptions.NumberOf(number) ?? 0, WalText.LsnOf(lsn));
-        var file = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1]
-            ?? (last.Timeline == 1 ? "" : throw new IOException($"its timeline {number} has no history"));
-        var history = WalText.HistoryOf(Encoding.UTF8.GetString(Convert.FromHexString(file)), last);
+        var file = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1];
+        if (file is null && last.Timeline != 1) throw new IOException($"its timeline {number} has no history");
+        var history = WalText.HistoryOf(Encoding.UTF8.GetString(Convert.FromHexString(file ?? "")), last);
         var needed = SentSegment(history, end, segmentSize);
-        return new UpstreamWal(history, last.Lsn <= end || rows.Exists(row => row[0] == needed));
+        var hasNeededWal = last.Lsn <= end || rows.Exists(row => row[0] == needed);
+        return new UpstreamWal(history, hasNeededWal);
     }
 
     /// <summary>
-    /// The file from which a server sends the WAL at that position. It reads a segment with a fork from the next
-    /// timeline, and has renamed that file if a second promotion followed within the segment.
+    /// Returns the name of the file from which a server sends the WAL at that position. If the timeline forks within
+    /// that segment, the server reads the next timeline's file. If a second promotion followed within the same segment,
+    /// the server has renamed that file.
     /// </summary>
     public static string SentSegment(TimelineHistory history, ulong position, ulong segmentSize)
     {

@@ -17,7 +17,10 @@ internal sealed class WalFetch(
 
     private readonly ArchiveTool _archive = new(paths, options);
 
-    /// <param name="isNeeded">The primary cannot send the first segment, whichever files it has.</param>
+    /// <summary>Fetches and installs the segments from that LSN on, up to the first that the primary has.</summary>
+    /// <param name="isNeeded">
+    /// Fetch the first segment even if the primary has a file of that name, because the primary cannot send it.
+    /// </param>
     /// <returns>The LSN at which the next run should continue; null if the primary has the rest.</returns>
     /// <exception cref="IOException">The archive lacks the first segment.</exception>
     public ulong? Run(ulong from, bool isNeeded = false)
@@ -31,15 +34,26 @@ internal sealed class WalFetch(
         var known = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline - 1;
         for (var at = first; ; at += size)
         {
-            // The segment with a fork is completed on the next timeline.
+            // A segment belongs to the timeline on which it was completed. Zero means that it is still being written.
             var next = history.Ends.FirstOrDefault(end => end.Lsn >= at + size).Timeline;
             var name = ArchivedRange.NameOf(new(next, at), size);
-            if (!(isNeeded && at == first) && (next == 0 || kept.Contains(name))) return null;
+            var mustFetch = isNeeded && at == first;
+            var isOnPrimary = next == 0 || kept.Contains(name);
+            if (isOnPrimary && !mustFetch) return null;
             if (next == 0) throw RequestCompletion();
             if (at - first >= MaxBytes) return at;
-            if (next != timeline) CheckHistory(timeline = next, history);
+            if (next != timeline)
+            {
+                timeline = next;
+                CheckHistory(timeline, history);
+            }
+
             if (Fetch(name, size) is not { } file)
-                return at > first ? at : throw new IOException($"the archive does not give {name}; see {paths.Log}");
+            {
+                if (at > first) return at;
+                throw new IOException($"the archive does not give {name}; see {paths.Log}");
+            }
+
             Install(file, name, control);
             // Install the history files last. A server that has one before any WAL of that timeline is reported as
             // IsMisled.
@@ -75,9 +89,10 @@ internal sealed class WalFetch(
     /// </summary>
     private void CheckHistory(int timeline, TimelineHistory history)
     {
-        if (timeline > 1 && _archive.FetchHistory(timeline, cancellation) is { } text
-            && !WalText.HistoryOf(text, end: default).Ends.SkipLast(1)
-                .SequenceEqual(history.Ends.TakeWhile(end => end.Timeline != timeline)))
+        if (timeline <= 1 || _archive.FetchHistory(timeline, cancellation) is not { } text) return;
+        var archivedForks = WalText.HistoryOf(text, end: default).Ends.SkipLast(1);
+        var primaryForks = history.Ends.TakeWhile(end => end.Timeline != timeline);
+        if (!archivedForks.SequenceEqual(primaryForks))
             throw new IOException($"the archive has timeline {timeline} of another server: give each its own archive");
     }
 
@@ -92,6 +107,7 @@ internal sealed class WalFetch(
         new ArchiveQueue(paths).MarkDone([name]);
     }
 
+    /// <summary>Copies the primary's history file of that timeline, or writes a placeholder if it has none.</summary>
     private void InstallHistory(int timeline)
     {
         var file = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));

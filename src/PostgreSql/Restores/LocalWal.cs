@@ -23,10 +23,12 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
     /// <summary>Whether the text is a real history file, as opposed to the placeholder of a skipped timeline.</summary>
     public static bool IsHistory(string? text) => text?.Contains('\t') == true;
 
-    public static string? HistoryIn(string folder, int timeline) =>
-        ServerFiles.Peek(Path.Combine(folder, WalFolder.HistoryName(timeline))) is var text && IsHistory(text)
-            ? text
-            : null;
+    /// <summary>Returns the text of that timeline's history file in the folder; null if it has no real one.</summary>
+    public static string? HistoryIn(string folder, int timeline)
+    {
+        var text = ServerFiles.Peek(Path.Combine(folder, WalFolder.HistoryName(timeline)));
+        return IsHistory(text) ? text : null;
+    }
 
     public string? FindHistory(int timeline) =>
         Folders.Select(each => HistoryIn(each, timeline)).FirstOrDefault(text => text is not null);
@@ -34,12 +36,17 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
     /// <summary>
     /// Returns the local file that has the most WAL of that segment and database, or null if there is none.
     /// </summary>
-    public string? FindSegment(string name, ControlFile control) => Folders
-        .SelectMany(folder => new[] { Path.Combine(folder, name), Path.Combine(folder, $"{name}.partial") })
-        .Select(file => (File: file, Bytes: CountWrittenBytes(file, name, control))).Where(each => each.Bytes > 0)
-        .OrderByDescending(each => each.Bytes).FirstOrDefault().File;
+    public string? FindSegment(string name, ControlFile control)
+    {
+        var files =
+            Folders.SelectMany(folder => new[] { Path.Combine(folder, name), Path.Combine(folder, $"{name}.partial") });
+        var withWal = files
+            .Select(file => (File: file, Bytes: CountWrittenBytes(file, name, control)))
+            .Where(each => each.Bytes > 0);
+        return withWal.OrderByDescending(each => each.Bytes).FirstOrDefault().File;
+    }
 
-    /// <summary>How much WAL of that segment this node has.</summary>
+    /// <summary>Returns how many bytes of that segment's WAL this node has.</summary>
     public long CountBytesOf(string name, ControlFile control) =>
         FindSegment(name, control) is { } file ? CountWrittenBytes(file, name, control) : 0;
 
@@ -56,11 +63,14 @@ internal sealed class LocalWal(ServerPaths paths, params string[] others)
             using var segment = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             var page = new byte[control.PageSize];
             var written = 0L;
-            for (ulong? first = null; segment.ReadAtLeast(page, page.Length, throwOnEndOfStream: false) == page.Length;)
+            ulong? first = null;
+            while (segment.ReadAtLeast(page, page.Length, throwOnEndOfStream: false) == page.Length)
             {
                 var offset = segment.Position - page.Length;
                 var address = BitConverter.ToUInt64(page, addressAt);
-                if (address != (first ??= address) + (ulong)offset) break;
+                first ??= address;
+                if (address != first.Value + (ulong)offset) break;
+                // The unwritten end of a page consists of zeros.
                 written = offset + page.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;
             }
 

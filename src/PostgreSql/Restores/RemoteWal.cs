@@ -70,11 +70,13 @@ internal sealed class RemoteWal(
         {
             var isCompleteHere = queue.IsDone(name) && File.Exists(Path.Combine(paths.Wal, name));
             if (isCompleteHere || waitingHere.Contains(name)) continue;
+            // A name begins with the 8 digits of a timeline, and a segment's has 24 before an optional ".partial".
             if (name.EndsWith(".history", StringComparison.Ordinal)) FetchHistory((int)WalText.Hex(name[..8]));
             else TryFetchSegment(name[..24]);
         }
     }
 
+    /// <summary>Runs a request to another server. If it fails, logs that and returns the default value.</summary>
     private T? Ask<T>(Func<T> question)
     {
         try

@@ -10,14 +10,19 @@ internal sealed class ReplayDemands
     private int _prepared;
     private long _walBytes;
 
-    /// <summary>The most transactions of this WAL that are prepared at the same time.</summary>
+    /// <summary>The highest number of transactions in this WAL that are prepared at the same time.</summary>
     public int MaxPrepared { get; private set; }
 
     public void Add(WalRecord record)
     {
         _walBytes += (long)(record.End.Lsn - record.Start);
         if (record.CreatedTablespace is ['/', ..] folder) _tablespaces.Add(folder);
-        if (record.IsPrepare) MaxPrepared = Math.Max(MaxPrepared, ++_prepared);
+        if (record.IsPrepare)
+        {
+            _prepared++;
+            MaxPrepared = Math.Max(MaxPrepared, _prepared);
+        }
+
         if (record.EndsPrepared) _prepared = Math.Max(0, _prepared - 1);
     }
 
@@ -29,8 +34,11 @@ internal sealed class ReplayDemands
                 $"the WAL creates a tablespace in {missing}: create that folder for the server's user on each node");
     }
 
-    /// <summary>Estimates how much the data grows during the replay, from its growth up to the present.</summary>
-    /// <param name="laterWalBytes">The WAL from the target to the present.</param>
+    /// <summary>
+    /// Throws if the disk has no room for the data to grow during the replay. That growth is estimated as a share of
+    /// the growth from the backup to the present, in proportion to the WAL that is replayed.
+    /// </summary>
+    /// <param name="laterWalBytes">The size of the WAL from the target to the present.</param>
     public void CheckRoom(ServerPaths paths, StagedData staged, long laterWalBytes)
     {
         var share = (double)_walBytes / Math.Max(1, _walBytes + laterWalBytes);

@@ -7,6 +7,7 @@ namespace Ocf.PostgreSql;
 /// <param name="NewestArchived">The highest timeline in the archive, in any history.</param>
 internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchived)
 {
+    /// <summary>The parsed history. Its last timeline has no end.</summary>
     public TimelineHistory Forks { get; } = WalText.HistoryOf(Text, new(Timeline, ulong.MaxValue));
 
     /// <summary>Chooses the history to follow, from the history files in the archive and on the copies.</summary>
@@ -27,18 +28,23 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         var later = archive.FetchHistoriesAbove(timeline);
         var newest = later.Keys.Append(timeline).Max();
         var candidates = later.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
-        var found = candidates.FirstOrDefault(each => known.Timeline == 0
-            ? !each.HasRestoreAfter(time) && each.BelongsToDatabase(control, start, archive)
-            : !isLeft && BackupLabel.Has(each.Forks, known));
+        var found = candidates.FirstOrDefault(CanFollow);
         if (found is not null) return found;
-        if ((timeline == 1 ? "" : readLocal(timeline)) is { } text) return new(timeline, text, newest);
+
+        // No later timeline qualifies, so stay on this one. The first timeline has no history file.
+        var text = timeline == 1 ? "" : readLocal(timeline);
+        if (text is not null) return new(timeline, text, newest);
         // Archiving may have begun on the backup's timeline. Its ancestors do not matter for a replay from there.
         if (timeline == start.Timeline) return new(timeline, Text: "", newest);
-        return archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal
-            ? throw new IOException(
+        if (archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal)
+            throw new IOException(
                 $"no running copy has {refusal.Name}, and the archive does not give it ({refusal}): restore on a "
-                + "node whose copy had that timeline")
-            : new(timeline, File.ReadAllText(archive.Fetched), newest);
+                + "node whose copy had that timeline");
+        return new(timeline, File.ReadAllText(archive.Fetched), newest);
+
+        bool CanFollow(RestoreHistory candidate) => known.Timeline == 0
+            ? !candidate.HasRestoreAfter(time) && candidate.BelongsToDatabase(control, start, archive)
+            : !isLeft && BackupLabel.Has(candidate.Forks, known);
     }
 
     /// <summary>
@@ -48,11 +54,13 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     public void WriteFiles(string wal, int ancestor, int used)
     {
         foreach (var file in Directory.GetFiles(wal, "*.history")) File.Delete(file);
-        foreach (var (timeline, _) in Forks.Ends
-            .Where(each => each.Timeline is > 1 and var number && number <= ancestor))
-            ServerFiles.WriteIfChanged(
-                Path.Combine(wal, WalFolder.HistoryName(timeline)),
-                timeline == Timeline ? Text : WalText.HistoryFileOf(timeline, Text));
+        var timelines = Forks.Ends.Select(end => end.Timeline).Where(number => number > 1 && number <= ancestor);
+        foreach (var timeline in timelines)
+        {
+            var path = Path.Combine(wal, WalFolder.HistoryName(timeline));
+            ServerFiles.WriteIfChanged(path, timeline == Timeline ? Text : WalText.HistoryFileOf(timeline, Text));
+        }
+
         new WalFolder(wal).SkipTimelines(own: 1, used + 1);
     }
 
@@ -67,8 +75,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     {
         if (Forks.Ends is not [.., var fork, _]) return false;
         var first = ArchivedRange.NameOf(fork with { Timeline = Timeline }, control.SegmentSize);
-        return archive.Fetch(first) is null
-            ? WalSupply.IsSegmentOf(control, archive.Fetched, first)
-            : BackupLabel.Has(Forks, backup);
+        var isArchived = archive.Fetch(first) is null;
+        return isArchived ? WalSupply.IsSegmentOf(control, archive.Fetched, first) : BackupLabel.Has(Forks, backup);
     }
 }

@@ -41,16 +41,18 @@ internal sealed class RestoreJob(
         }
     }
 
+    /// <summary>Stops the server, and replaces its data with the restored data.</summary>
     public void Run()
     {
         files.AwaitCleanUp();
         server.Stop(ManagedServer.Timeout);
-        // An attempt that was interrupted begins again with the former data in its place.
+        // After an interrupted attempt, put the previous data back and begin again.
         ReplacementMark.Read(paths)?.PutBack(paths);
         var queue = new ArchiveQueue(paths);
         queue.EnqueueReady();
 
         var source = new RestoreSource(paths, _context, work, facts, files);
+        // Unless the fetch needs its folders, the present data stays in place until the restore is known to work.
         var mark = files.Prepared is null && source.NeedsRoomOfPresentData ? SetPresentDataAside() : null;
         var prepared = files.Prepared is { } earlier ? source.Complete(earlier) : source.Prepare();
         files.Prepared = null;
@@ -61,6 +63,8 @@ internal sealed class RestoreJob(
         mark ??= SetPresentDataAside();
         Install(prepared.Staged);
         var timeline = Recover(prepared.History, end, command, prepared.Search.Demands);
+
+        // Arrange for the replayed WAL that the archive lacks, and the new timeline's history file, to be archived.
         if (prepared.Control.System != facts.Record.System) queue.Abandon();
         foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
         queue.MarkDone(queue.Ready);
@@ -73,6 +77,7 @@ internal sealed class RestoreJob(
         mark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
     }
 
+    /// <summary>Whether the replay ends because the WAL has run out, and not at a named point.</summary>
     private bool StopsAtEndOfWal(TargetSearch search) => search is { IsFinished: false, EndsAtNamedCommit: false }
         && facts.Procedure.Goal.Target is not { Kind: RestoreTargetKind.RestorePoint };
 
@@ -95,6 +100,7 @@ internal sealed class RestoreJob(
         work.Install(staged, work.Mark(RebuildStage.Repairing, tablespaces.Values));
     }
 
+    /// <summary>Replays the WAL up to the end, stops the server, and verifies the new timeline's fork.</summary>
     /// <returns>The timeline that the server has begun.</returns>
     private int Recover(RestoreHistory history, WalPosition end, string command, ReplayDemands demands)
     {
@@ -112,11 +118,11 @@ internal sealed class RestoreJob(
         if (begun.Timeline <= used)
             throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
         var fork = new WalFolder(paths.Wal).HistoryUpTo(begun).Ends.SkipLast(1).LastOrDefault();
-        return fork == end
-            ? begun.Timeline
-            : throw new IOException(
+        if (fork != end)
+            throw new IOException(
                 $"the recovery has ended at {CopyWords.Lsn(fork.Lsn)} on timeline {fork.Timeline}, and its target is "
                 + $"{CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}; see {paths.Log}");
+        return begun.Timeline;
     }
 
     /// <summary>

@@ -16,6 +16,10 @@ internal sealed record PreparedRestore(
 /// <param name="cleanUp">The task that deletes the files of an earlier restore.</param>
 internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
 {
+    /// <summary>
+    /// The prefixes of the lines in the list file. A line names a tablespace folder in which the backup is staged, or
+    /// to which the operator's backup command has written directly.
+    /// </summary>
     private const string Staged = "staged ", Written = "written ";
 
     /// <summary>Null unless the check has prepared everything.</summary>
@@ -47,6 +51,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
     public void NoteWrittenTablespaces(StagedData staged) =>
         File.AppendAllLines(NoteOf(paths), staged.FindWrittenTablespaces().Select(folder => Written + folder));
 
+    /// <summary>The file that lists the folders to clean up. It exists while a restore may have left files.</summary>
     private static string NoteOf(ServerPaths paths) => paths.InHome("restore");
 
     private static void DiscardBackup(ServerPaths paths)

@@ -26,6 +26,7 @@ internal sealed class RestoreSource(
     /// <summary>Whether this node's copy may still get more WAL.</summary>
     public bool IsServerRunning { get; init; }
 
+    /// <summary>The highest LSN at which a usable backup may end.</summary>
     private ulong LastBackupEnd =>
         _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : ulong.MaxValue;
 
@@ -41,9 +42,12 @@ internal sealed class RestoreSource(
     public ArchiveReader ArchiveFor(StagedData staged) =>
         new(paths, ArchiveOptions, staged.Data, WalSupply.FolderOf(paths), work.Cancellation);
 
+    /// <summary>Throws if the disks have no room for the backup next to the present data.</summary>
+    /// <param name="backupBytes">The size of the backup; zero to assume that of the present data.</param>
     public void CheckRoom(long backupBytes = 0)
     {
         var sizes = new DataFolder(paths).Sizes(paths.Data);
+        // The first entry is the data directory. The tablespaces are assumed to have their present sizes.
         if (backupBytes > 0) sizes[0].Bytes = backupBytes - sizes.Skip(1).Sum(each => each.Bytes);
         if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
     }
@@ -58,6 +62,7 @@ internal sealed class RestoreSource(
         RemoteWalOf(ControlFile.Read(paths)).FetchUnarchived();
     }
 
+    /// <summary>Stages the set-aside data or a backup, and finds the target in its WAL.</summary>
     public PreparedRestore Prepare() =>
         FindSetAsideData() is var (data, control) ? Prepare(data, control) : PrepareBackup();
 
@@ -92,9 +97,8 @@ internal sealed class RestoreSource(
         if (!BackupLabel.Has(prepared.History.Forks, control.Checkpoint))
             throw new IOException("the data that was set aside here had diverged: restore to a time instead");
         Search(prepared);
-        return prepared.Search.HasTarget
-            ? prepared
-            : throw new IOException($"the data lacks WAL: {prepared.Supply.Gap}");
+        if (!prepared.Search.HasTarget) throw new IOException($"the data lacks WAL: {prepared.Supply.Gap}");
+        return prepared;
     }
 
     /// <summary>Tries older backups until the target lies after the end of one.</summary>
@@ -112,7 +116,8 @@ internal sealed class RestoreSource(
         var control = ControlFile.Read(paths with { Data = staged.Data });
         var history = FindHistory(staged, control, BackupLabel.StartIn(staged.Data));
         var backup = Choose(control.System, history.Forks, LastBackupEnd) ?? throw NoBackup();
-        for (var until = ulong.MaxValue; ;)
+        var until = ulong.MaxValue;
+        while (true)
         {
             var prepared = Begin(staged, control, history, backup.Origin ?? OriginOf(staged), until);
             var start = prepared.Search.End;
@@ -121,8 +126,15 @@ internal sealed class RestoreSource(
                 return backup == fetched ? prepared : prepared with { Staged = Fetch(backup) };
             until = prepared.Search.ConsistentAt ?? until;
             if (backup.Origin is { ConsistentAt: { } end })
+            {
+                // pgBackRest lists where each backup ends, so an older one can be searched before it is fetched.
                 backup = Choose(control.System, history.Forks, end - 1) ?? throw NoBackup();
-            else backup = fetched = FetchOlder(backup, start, staged);
+            }
+            else
+            {
+                fetched = FetchOlder(backup, start, staged);
+                backup = fetched;
+            }
         }
     }
 
@@ -133,7 +145,8 @@ internal sealed class RestoreSource(
     private BaseBackup FetchOlder(BaseBackup backup, WalPosition start, StagedData staged)
     {
         var written = File.GetLastWriteTimeUtc(Path.Combine(staged.Data, "backup_label")) - DateTime.UnixEpoch;
-        var older = new BaseBackup(Math.Min(backup.Time - 1_000_000, written.Ticks / TimeSpan.TicksPerMicrosecond));
+        const int oneSecond = 1_000_000;
+        var older = new BaseBackup(Math.Min(backup.Time - oneSecond, written.Ticks / TimeSpan.TicksPerMicrosecond));
         try
         {
             Fetch(older);
@@ -186,11 +199,14 @@ internal sealed class RestoreSource(
     /// Returns the position that the WAL is known to reach, or the default if none is known. Even if all copies are
     /// lost, the cluster knows how far the last primary had archived.
     /// </summary>
-    private WalPosition KnownEnd(ControlFile control) => control.System != facts.Known.System ? default
-        : facts.Known.End.Timeline != 0 ? facts.Known.End
-        : facts.Archived is { To: var next } range && WalFolder.IsSegment(next)
-            ? new WalPosition((int)WalText.Hex(next[..8]), range.EndLsn(control.SegmentSize))
-        : default;
+    private WalPosition KnownEnd(ControlFile control)
+    {
+        if (control.System != facts.Known.System) return default;
+        if (facts.Known.End.Timeline != 0) return facts.Known.End;
+        if (facts.Archived is not { } range || !WalFolder.IsSegment(range.To)) return default;
+        var timeline = (int)WalText.Hex(range.To[..8]);
+        return new WalPosition(timeline, range.EndLsn(control.SegmentSize));
+    }
 
     private RestoreHistory FindHistory(StagedData staged, ControlFile control, WalPosition start)
     {
@@ -202,22 +218,29 @@ internal sealed class RestoreSource(
         return RestoreHistory.Find(archive, control, KnownEnd(control), facts.Known.IsLeft, start, time, ReadLocal);
 
         // A history file does not identify its database, and the set-aside folders may hold files of another one.
-        string? ReadLocal(int timeline) =>
-            (isPresentDatabase ? LocalWal.HistoryIn(paths.Wal, timeline) : null)
-            ?? (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
-                ? LocalWal.HistoryIn(work.Previous.WalIn(place), timeline)
-                : null)
-            ?? (archive.Fetch(WalFolder.HistoryName(timeline)) is null ? File.ReadAllText(archive.Fetched) : null)
-            ?? LocalWal.HistoryIn(staged.Wal, timeline)
-            ?? (isPresentDatabase ? new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline) : null)
-            ?? (isPresentDatabase ? RemoteWalOf(control).FetchHistory(timeline) : null);
+        string? ReadLocal(int timeline)
+        {
+            if (isPresentDatabase && LocalWal.HistoryIn(paths.Wal, timeline) is { } current) return current;
+            if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
+                && LocalWal.HistoryIn(work.Previous.WalIn(place), timeline) is { } setAside)
+                return setAside;
+            if (archive.Fetch(WalFolder.HistoryName(timeline)) is null) return File.ReadAllText(archive.Fetched);
+            if (LocalWal.HistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
+            if (!isPresentDatabase) return null;
+            return new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline)
+                ?? RemoteWalOf(control).FetchHistory(timeline);
+        }
     }
 
+    /// <summary>Sets up the WAL supply and a target search that has read nothing yet.</summary>
     private PreparedRestore Begin(
-        StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong until) => new(
-        staged, control, history,
-        new WalSupply(paths, control, history.Forks, new LocalWal(paths, staged.Wal, WalSupply.FolderOf(paths))),
-        new TargetSearch(_goal, origin, until, ServerPaths.VersionIn(paths.Home) ?? 0));
+        StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong until)
+    {
+        var localWal = new LocalWal(paths, staged.Wal, WalSupply.FolderOf(paths));
+        var supply = new WalSupply(paths, control, history.Forks, localWal);
+        var search = new TargetSearch(_goal, origin, until, ServerPaths.VersionIn(paths.Home) ?? 0);
+        return new PreparedRestore(staged, control, history, supply, search);
+    }
 
     /// <summary>
     /// Reads the WAL from the archive, this node and the other nodes until the target is found or the WAL ends.
@@ -235,7 +258,8 @@ internal sealed class RestoreSource(
         var remoteLimit = facts.Known.IsLeft ? ulong.MaxValue : known.Lsn;
         var remote = RemoteWalOf(control);
         Feed();
-        for (var waited = Stopwatch.StartNew(); IsShort() && IsServerRunning && waited.Elapsed < StreamTimeout;)
+        var waited = Stopwatch.StartNew();
+        while (IsShort() && IsServerRunning && waited.Elapsed < StreamTimeout)
         {
             work.Cancellation.WaitHandle.WaitOne(Pause);
             Feed();
@@ -260,6 +284,7 @@ internal sealed class RestoreSource(
 
         bool IsShort() => !search.IsFinished && search.End.Lsn < needed;
 
+        // Reads the available WAL, and continues whenever another node delivers a segment that was missing.
         void Feed()
         {
             do supply.Feed(search, archive);
@@ -269,10 +294,14 @@ internal sealed class RestoreSource(
 
     private RemoteWal RemoteWalOf(ControlFile control) => new(paths, context, control, work.Cancellation);
 
-    private string HolderOf(WalPosition known) => _goal.Target is { Kind: RestoreTargetKind.Lsn } ? ""
-        : Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && known == facts.Known.End
+    /// <summary>Returns the clause of an error message that says who has reached that position.</summary>
+    private string HolderOf(WalPosition known)
+    {
+        if (_goal.Target is { Kind: RestoreTargetKind.Lsn }) return "";
+        return Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && known == facts.Known.End
             ? $", which the copy on {node.Name} has reached"
             : ", which the database has reached";
+    }
 
     private IOException Shortfall(TargetSearch search, string why)
     {

@@ -4,7 +4,7 @@ namespace Ocf.PostgreSql;
 /// The data that an earlier restore has set aside on this node. A restore that returns to it copies it like a backup,
 /// so that a failure or a power loss leaves it unchanged.
 /// </summary>
-/// <param name="place">See <see cref="PreviousData.Clear"/>.</param>
+/// <param name="place">The path to which <see cref="PreviousData.Clear"/> has moved the data.</param>
 internal sealed class SetAsideData(ServerPaths paths, string place)
 {
     /// <summary>
@@ -30,9 +30,11 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     public ControlFile? ReadControlFile()
     {
         var own = paths with { Data = _data };
-        if (!own.HasData || new Postmaster(own).Id is not null || File.Exists(own.InData("backup_label"))
-            || !Tablespaces.All(each => Directory.Exists(FolderOf(each))))
-            return null;
+        var isUsable = own.HasData
+            && new Postmaster(own).Id is null
+            && !File.Exists(own.InData("backup_label"))
+            && Tablespaces.All(each => Directory.Exists(FolderOf(each)));
+        if (!isUsable) return null;
         var control = ControlFile.Read(own);
         return control is { IsInBackup: false, State: "shut down" or "shut down in recovery" or "in archive recovery" }
             ? control
@@ -47,20 +49,20 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
         ServerLog.Write($"copy the data in {_data}");
         work.RunWatching(staged, Sizes.Sum(each => each.Bytes), programs =>
         {
-            foreach (var entry in ServerFiles.EntriesOf(_data)
-                .Where(each => !NotCopied.Contains(Path.GetFileName(each))))
-                programs.Run("cp", "-a", "--reflink=auto", entry, staged.Data);
+            var entries = ServerFiles.EntriesOf(_data).Where(each => !NotCopied.Contains(Path.GetFileName(each)));
+            foreach (var entry in entries) programs.Run("cp", "-a", "--reflink=auto", entry, staged.Data);
             foreach (var space in Tablespaces)
             {
                 Directory.CreateDirectory(staged.Tablespace(space.Key));
                 programs.Run("cp", "-a", "--reflink=auto", $"{FolderOf(space)}/.", staged.Tablespace(space.Key));
             }
 
-            // The server syncs its files only after a crash.
+            // Sync the copy here, because the server syncs its files only after a crash.
             programs.Run(["sync", "--file-system", staged.Data, .. Tablespaces.Values]);
         });
     }
 
+    /// <summary>Returns the folder to which a tablespace, given by its OID and real folder, was moved.</summary>
     private string FolderOf(KeyValuePair<string, string> space) =>
         $"{Disks.Near(space.Value, paths, place)}/tablespace-{space.Key}";
 }

@@ -54,6 +54,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// </summary>
     public bool EndsAtNamedCommit => Stop?.LastCommit == goal.Time;
 
+    /// <summary>Processes the next record of the WAL.</summary>
     public void Add(WalRecord record)
     {
         HasPassedTarget = IsAfterTarget(record);
@@ -65,10 +66,17 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
         if (record.IsCommit) _lastCommit = record.TransactionTime ?? 0;
 
         var wasConsistent = ConsistentAt is not null;
-        if (record.End.Lsn >= origin.ConsistentAt || record.EndedBackup == origin.Start.Lsn) ConsistentAt ??= End.Lsn;
-        if (ConsistentAt is not null && (!wasConsistent || MayStopAt(record))) Stop = (End, _lastCommit);
-        _hasRestorePoint |= ConsistentAt is not null && IsNamedPoint(record);
-        HasPassedTarget = IsFinished = IsTarget(record);
+        var reachesConsistency = record.End.Lsn >= origin.ConsistentAt || record.EndedBackup == origin.Start.Lsn;
+        if (reachesConsistency) ConsistentAt ??= End.Lsn;
+        if (ConsistentAt is not null)
+        {
+            // The point of consistency is the earliest possible stop.
+            if (!wasConsistent || MayStopAt(record)) Stop = (End, _lastCommit);
+            if (IsNamedPoint(record)) _hasRestorePoint = true;
+        }
+
+        IsFinished = IsTarget(record);
+        HasPassedTarget = IsFinished;
     }
 
     private bool IsAfterTarget(WalRecord record) => goal.Target is { Kind: RestoreTargetKind.Lsn } target
@@ -90,6 +98,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     private bool IsNamedPoint(WalRecord record) =>
         goal.Target is { Kind: RestoreTargetKind.RestorePoint } target && record.RestorePointName == target.Name;
 
+    /// <summary>Whether the replay may end after this record. A null target means that the goal is a time.</summary>
     private bool MayStopAt(WalRecord record) => goal.Target?.Kind switch
     {
         null => goal.TakesAllWal || record.TransactionTime is not null,

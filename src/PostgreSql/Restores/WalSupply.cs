@@ -11,6 +11,7 @@ namespace Ocf.PostgreSql;
 /// <param name="control">The control file of the data on which the WAL is replayed.</param>
 internal sealed class WalSupply(ServerPaths paths, ControlFile control, TimelineHistory history, LocalWal local)
 {
+    /// <summary>How many timelines above the newest known one are probed for a continuation of the WAL.</summary>
     private const int TimelinesAhead = 2;
 
     /// <summary>
@@ -21,8 +22,18 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     private readonly string _folder = FolderOf(paths);
     private readonly ulong _size = control.SegmentSize;
     private readonly SortedSet<string> _unarchived = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// The segment that was requested last: its number, why the archive did not deliver it, and the local file that was
+    /// used instead.
+    /// </summary>
     private (ulong Number, ArchiveRefusal? Refusal, string? LocalFile) _last;
-    private string? _expendable, _lastArchived;
+
+    /// <summary>The name of a fetched segment that is deleted when the next one is requested.</summary>
+    private string? _expendable;
+
+    /// <summary>The name of the last segment that the archive has delivered.</summary>
+    private string? _lastArchived;
 
     /// <summary>Why there is no more WAL, as a part of a message.</summary>
     public string Gap => _last switch
@@ -38,6 +49,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
 
     public static string FolderOf(ServerPaths paths) => Disks.KeptIn(paths.Wal, "restored-wal");
 
+    /// <summary>Whether the file is a complete, intact segment with that name of the control file's database.</summary>
     public static bool IsSegmentOf(ControlFile control, string file, string name) =>
         (ulong)new FileInfo(file).Length == control.SegmentSize && ArchiveQueue.IsIntact(file, name)
         && !ArchiveQueue.IsForeign(file, control.System, name);
@@ -52,8 +64,11 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     }
 
     /// <summary>The segments in which the next record of the search may lie, if they end by that position.</summary>
-    public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit) =>
-        ((ulong[])[search.End.Lsn / _size, _last.Number]).Where(number => number < limit / _size).SelectMany(NamesOf);
+    public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit)
+    {
+        ulong[] numbers = [search.End.Lsn / _size, _last.Number];
+        return numbers.Where(number => number < limit / _size).SelectMany(NamesOf);
+    }
 
     /// <summary>Gives the search the records that it has not seen, until it has finished or the WAL ends.</summary>
     public void Feed(TargetSearch search, ArchiveReader archive)
@@ -77,13 +92,14 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         if (_last.Refusal is not { } first) throw new IOException(Gap);
         var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _size).Where(number => number > _last.Number);
         List<ArchiveRefusal> refusals = [first];
-        foreach (var name in LookAhead
-            .Select(step => _last.Number + step).Union(forks).Select(each => NamesOf(each)[0]))
+        var laterNumbers = LookAhead.Select(step => _last.Number + step).Union(forks);
+        foreach (var name in laterNumbers.Select(each => NamesOf(each)[0]))
             refusals.Add(archive.Fetch(name) ?? throw new IOException($"{Gap}, although it has the later {name}"));
         foreach (var name in NamesAtEndAbove(newestTimeline))
             refusals.Add(archive.Fetch(name)
                 ?? throw new IOException($"the archive has {name}, and lacks {name[..8]}.history"));
         archive.CheckAreAbsent(refusals);
+        // An archive that is down refuses everything alike, so check that it still delivers a file that it has.
         if (_lastArchived is not null && archive.Fetch(_lastArchived) is { } outage)
             throw new IOException($"the archive no longer gives {_lastArchived} ({outage})");
     }
@@ -98,15 +114,17 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         var number = (end.Lsn - 1) / _size;
         Provide(number, archive);
         var last = ArchivedRange.NameOf(end with { Lsn = number * _size }, _size);
-        Disks.Rename(
-            At(Array.Find(NamesOf(number), name => File.Exists(At(name))) ?? throw new IOException(Gap)), At(last));
+        var provided = Array.Find(NamesOf(number), name => File.Exists(At(name))) ?? throw new IOException(Gap);
+        Disks.Rename(At(provided), At(last));
+        // Shortening the file and extending it again fills the rest of the segment with zeros.
         using (var segment = File.OpenHandle(At(last), access: FileAccess.Write))
         {
             RandomAccess.SetLength(segment, (long)(end.Lsn - number * _size));
             RandomAccess.SetLength(segment, (long)_size);
         }
 
-        // An exit code above 125 makes the server give up. With a lower one it would try an abandoned timeline.
+        // The command refuses history files and later segments, and prefers the restore's folder to the archive. Any
+        // other failure exits above 125, which makes the server give up instead of trying an abandoned timeline.
         var kept = ArchiveTool.Quote(_folder).Replace("%", "%%") + "/%f";
         return $"case %f in *.history) exit 1;; esac; [ ! %f \\> {last} ] || exit 1; "
             + $"if [ -e {kept} ]; then cp {kept} %p; else ({(archiveCommand == "" ? "false" : archiveCommand)}\n); fi "
@@ -139,6 +157,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             .Select(end => ArchivedRange.NameOf(end with { Lsn = start }, _size))];
     }
 
+    /// <summary>Puts the segment with that number into the restore's folder, from the archive or this node.</summary>
     private void Provide(ulong number, ArchiveReader archive)
     {
         if (_expendable is not null) File.Delete(At(_expendable));
@@ -147,7 +166,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         _last = (number, TryFetch(names[0], names[0], archive), null);
         if (_last.Refusal is null)
         {
-            _lastArchived = _expendable = names[0];
+            _lastArchived = names[0];
+            _expendable = names[0];
             _unarchived.Remove(names[0]);
             return;
         }
@@ -165,6 +185,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         }
     }
 
+    /// <summary>Fetches an archived file and stores it under the segment's name. Returns null on success.</summary>
     private ArchiveRefusal? TryFetch(string asked, string name, ArchiveReader archive)
     {
         if (archive.Fetch(asked) is { } refusal) return refusal;

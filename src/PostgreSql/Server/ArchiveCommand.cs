@@ -7,11 +7,11 @@ internal static partial class ArchiveCommand
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Archives a file of the queue.</summary>
+    /// <summary>Archives a file of the <see cref="ArchiveQueue"/>, and returns whether that succeeded.</summary>
     public static bool TryRun(ServerPaths paths, string command, string file, CancellationToken cancellation)
     {
         var name = Path.GetFileName(file);
-        // Tools that archive in parallel look for their work in the statuses beside the file.
+        // Tools that archive in parallel find their work by the status files next to the WAL file.
         var status = Path.Combine(Directory.CreateDirectory($"{file}/../archive_status").FullName, $"{name}.ready");
         File.WriteAllText(status, "");
         try
@@ -37,9 +37,13 @@ internal static partial class ArchiveCommand
         log,
     ];
 
+    /// <summary>Runs the command with that name for <c>%f</c> and that file for <c>%p</c>.</summary>
     public static bool TryRun(
-        ServerPaths paths, string command, string name, string file, CancellationToken cancellation) =>
-        Run(paths, InShell(paths.Data, Expand(command, name, file, paths.Data), paths.Log), cancellation) == 0;
+        ServerPaths paths, string command, string name, string file, CancellationToken cancellation)
+    {
+        var expanded = Expand(command, name, file, paths.Data);
+        return Run(paths, InShell(paths.Data, expanded, paths.Log), cancellation) == 0;
+    }
 
     /// <summary>
     /// Expands <c>%p</c>, <c>%f</c> and <c>%%</c> in a command. The path is relative to the data directory, so it

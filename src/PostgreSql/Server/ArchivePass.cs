@@ -43,6 +43,10 @@ internal sealed record ArchivePass(
         return failed;
     }
 
+    /// <summary>
+    /// Deletes the file, sets it aside or leaves it for later, if this node is not to archive it now. Returns false if
+    /// the file must be archived.
+    /// </summary>
     private bool IsDealtWith(string file)
     {
         var name = Path.GetFileName(file);
@@ -72,6 +76,7 @@ internal sealed record ArchivePass(
         if (Range is null || Range.BeginsAfter(name) || isRefused) return false;
         // The primary has the file too, and two nodes must not write it at once.
         if (Range.EndsBefore(name)) return !IsPrimary;
+        // The file lies within the archived range.
         DurableFile.Delete(file);
         return true;
     }
@@ -88,6 +93,7 @@ internal sealed record ArchivePass(
         return WalText.RestoresIn(text).Any(restore => restore.Timeline == ancestor);
     }
 
+    /// <summary>Archives the file. Without a command, a primary hands it to its server's own archiver.</summary>
     private bool TryArchive(string file, CancellationToken cancellation)
     {
         if (!ArchiveQueue.IsIntact(file))

@@ -38,7 +38,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// </summary>
     public bool IsEmpty => !Directory.Exists(Own) && !Directory.Exists(Inherited);
 
-    /// <summary>The names that wait for the server's own archiver.</summary>
+    /// <summary>The names of the WAL files that wait for the server's own archiver.</summary>
     public string[] Ready =>
     [
         .. from status in ServerFiles.EntriesOf(Statuses)
@@ -53,16 +53,20 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     public static bool IsIntact(string file, string? meant = null)
     {
         const int addressAt = 8;
-        return (meant ?? Path.GetFileName(file)) is not { Length: 24 } name || (FieldOf(file, addressAt) is { } address
-            && name[8..] == WalFolder.SegmentOf(address, (ulong)new FileInfo(file).Length));
+        const int segmentNameLength = 24;
+        var name = meant ?? Path.GetFileName(file);
+        // Other files, such as history files, have no address to check.
+        if (name.Length != segmentNameLength) return true;
+        return FieldOf(file, addressAt) is { } address
+            && name[8..] == WalFolder.SegmentOf(address, (ulong)new FileInfo(file).Length);
     }
 
     /// <summary>Whether a segment is of another database, such as one that an operator has moved away.</summary>
     public static bool IsForeign(string file, ulong system, string? meant = null)
     {
         const int systemAt = 24;
-        return WalFolder.IsSegment(meant ?? Path.GetFileName(file))
-            && FieldOf(file, systemAt) is { } own && own != system;
+        if (!WalFolder.IsSegment(meant ?? Path.GetFileName(file))) return false;
+        return FieldOf(file, systemAt) is { } segmentSystem && segmentSystem != system;
     }
 
     /// <summary>Moves the files that wait for a stopped server's archiver into this queue.</summary>
@@ -77,6 +81,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         if (Ready is not [] && new ServerPrograms(paths).ReadSetting("archive_mode", config) == "on") EnqueueReady();
     }
 
+    /// <summary>Queues WAL files that an earlier primary may not have archived, unless they already wait.</summary>
     public void Inherit(IEnumerable<string> names) =>
         Enqueue([.. names.Except(Ready).Where(each => !File.Exists(Path.Combine(Own, each)))], Inherited);
 
@@ -106,9 +111,12 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     public void Unshare(IReadOnlyCollection<string> names)
     {
         foreach (var file in Files)
-            if (Path.GetFileName(file) is var name && names.Contains(name)
-                && Libc.IdentityOf(file) == Libc.IdentityOf(Path.Combine(paths.Wal, name)))
-                DurableFile.Replace(file, File.ReadAllBytes(file));
+        {
+            var name = Path.GetFileName(file);
+            if (!names.Contains(name)) continue;
+            var isHardLink = Libc.IdentityOf(file) == Libc.IdentityOf(Path.Combine(paths.Wal, name));
+            if (isHardLink) DurableFile.Replace(file, File.ReadAllBytes(file));
+        }
     }
 
     /// <summary>Leaves a file to the archiver of a primary. The status keeps a checkpoint from deleting it.</summary>
@@ -134,7 +142,8 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     {
         using var held = Folders.EnterScope();
         DurableFile.CreateDirectory(Own);
-        if (Path.Combine(Own, Path.GetFileName(file)) is var queued && !File.Exists(queued)) Disks.Link(file, queued);
+        var queued = Path.Combine(Own, Path.GetFileName(file));
+        if (!File.Exists(queued)) Disks.Link(file, queued);
         Disks.Sync(Own);
     }
 
@@ -148,7 +157,8 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         RemoveIfEmpty();
     }
 
-    /// <param name="folder">Null for <see cref="Abandoned"/>.</param>
+    /// <summary>Moves a file out of the queue without archiving it, and logs the reason.</summary>
+    /// <param name="folder">The destination; null for <see cref="Abandoned"/>.</param>
     public void SetAside(string file, string why, string? folder = null)
     {
         var name = Path.GetFileName(file);
@@ -169,6 +179,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.KeptName));
     }
 
+    /// <summary>Reads the 64-bit header field at that offset; null if the file is too short.</summary>
     private static ulong? FieldOf(string file, int at)
     {
         using var segment = File.OpenHandle(file, share: FileShare.ReadWrite);
@@ -176,6 +187,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         return RandomAccess.Read(segment, field, at) == field.Length ? MemoryMarshal.Read<ulong>(field) : null;
     }
 
+    /// <summary>Lists the WAL files in a folder. Their names begin with a hexadecimal digit.</summary>
     private static IEnumerable<string> FilesIn(string folder) => ServerFiles.EntriesOf(folder)
         .Where(each => char.IsAsciiHexDigitUpper(Path.GetFileName(each)[0]));
 

@@ -9,7 +9,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class ArchiveReadBack(ServerPaths paths)
 {
-    /// <summary>A failing archive would otherwise add a marker for each segment.</summary>
+    /// <summary>The limit on marker files. A failing archive would otherwise add one for each segment.</summary>
     private const int MaxMarkers = 8;
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(30);
@@ -65,6 +65,9 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
         _suspects.Clear();
     }
 
+    /// <summary>
+    /// Picks up the result of the last background fetch, and starts another for the remaining markers when it is due.
+    /// </summary>
     public void Advance(ArchiveTool reader, CancellationToken cancellation)
     {
         if (_fetch is { IsCompleted: false }) return;

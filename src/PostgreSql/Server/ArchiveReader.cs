@@ -35,7 +35,8 @@ internal sealed partial class ArchiveReader(
     /// <summary>The path of the file that the last successful <see cref="Fetch"/> delivered.</summary>
     public string Fetched => Path.Combine(folder, "fetched");
 
-    /// <returns>Null if the archive has given the file.</returns>
+    /// <summary>Fetches a file from the archive to <see cref="Fetched"/>.</summary>
+    /// <returns>Null if the archive has delivered the file; otherwise its refusal.</returns>
     public ArchiveRefusal? Fetch(string name)
     {
         if (options is { Stanza: "", RestoreCommand: "" })
@@ -57,22 +58,30 @@ internal sealed partial class ArchiveReader(
     {
         SortedDictionary<int, string> texts = [];
         List<ArchiveRefusal> refusals = [];
-        for (int next = timeline + 1, newest = timeline; next <= newest + MaxSkippedTimelines; next++)
+        var newest = timeline;
+        for (var next = timeline + 1; next <= newest + MaxSkippedTimelines; next++)
         {
-            if (Fetch(WalFolder.HistoryName(next)) is { } refusal) refusals.Add(refusal);
-            else texts[newest = next] = File.ReadAllText(Fetched);
+            if (Fetch(WalFolder.HistoryName(next)) is { } refusal)
+            {
+                refusals.Add(refusal);
+                continue;
+            }
+
+            newest = next;
+            texts[next] = File.ReadAllText(Fetched);
         }
 
         CheckAreAbsent(refusals);
         return texts;
     }
 
+    /// <summary>Checks that all the refusals mean that the file is absent.</summary>
     /// <exception cref="IOException">One of those files may be in the archive, and cannot be fetched.</exception>
     public void CheckAreAbsent(List<ArchiveRefusal> refusals)
     {
-        var failed =
-            refusals.Find(IsError)
-                ?? FindOutlier(refusals, each => $"{each.ExitCode}") ?? FindOutlier(refusals, NormalizedOutputOf);
+        var failed = refusals.Find(IsError)
+            ?? FindOutlier(refusals, each => $"{each.ExitCode}")
+            ?? FindOutlier(refusals, NormalizedOutputOf);
         if (failed is not null) throw new IOException($"{failed.Name} cannot be fetched from the archive ({failed})");
     }
 
@@ -104,11 +113,11 @@ internal sealed partial class ArchiveReader(
     private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> answerOf)
     {
         var defaultValue = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
-        return defaultValue is null
-            ? null
-            : refusals.Find(each =>
-                answerOf(each) != defaultValue
-                    && (Fetch(each.Name) is not { } again || answerOf(again) != defaultValue));
+        if (defaultValue is null) return null;
+        return refusals.Find(each => answerOf(each) != defaultValue && DiffersOnRetry(each));
+
+        bool DiffersOnRetry(ArchiveRefusal refusal) =>
+            Fetch(refusal.Name) is not { } again || answerOf(again) != defaultValue;
     }
 
     [GeneratedRegex(@"repo\d+: \[\w+Error\]")]

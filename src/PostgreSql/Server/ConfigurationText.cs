@@ -43,12 +43,12 @@ internal static partial class ConfigurationText
         {
             var named = Path.Combine(Path.GetDirectoryName(file) ?? "/", line.Value);
             if (line.Sets("include") || line.Sets("include_if_exists")) AddTo(all, named, depth + 1);
-            else if (!line.Sets("include_dir")) all.Add(line);
-            else Array.ForEach(FilesIn(named), each => AddTo(all, each, depth + 1));
+            else if (line.Sets("include_dir")) Array.ForEach(FilesIn(named), each => AddTo(all, each, depth + 1));
+            else all.Add(line);
         }
     }
 
-    /// <summary>The default options skip hidden files, as the server does.</summary>
+    /// <summary>Lists the files that <c>include_dir</c> reads. Like the server, this skips hidden files.</summary>
     private static string[] FilesIn(string folder) => Directory.Exists(folder)
         ? [.. Directory.GetFiles(folder, "*.conf", new EnumerationOptions()).Order(StringComparer.Ordinal)]
         : [];
@@ -64,11 +64,13 @@ internal static partial class ConfigurationText
         var other => other,
     });
 
+    /// <summary>Matches a name, an optional equals sign, and a value that is quoted or a single word.</summary>
     [GeneratedRegex(
         @"^[ \t]*(?<name>[\w.$]+)[ \t]*[ \t=][ \t]*('(?<quoted>([^'\\\n]|\\.|'')*)'|(?<word>[^\s#'=]+))",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex Line();
 
+    /// <summary>Matches a doubled quote, or a backslash followed by octal digits or any character.</summary>
     [GeneratedRegex(@"''|\\([0-7]{1,3}|.)")]
     private static partial Regex Escape();
 }

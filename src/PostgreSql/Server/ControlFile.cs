@@ -20,10 +20,13 @@ internal sealed class ControlFile(Dictionary<string, string> fields)
     /// <summary>Where a recovery from the last checkpoint begins.</summary>
     public WalPosition Redo => Checkpoint with { Lsn = WalText.LsnOf(TextOf("Latest checkpoint's REDO location")) };
 
-    /// <summary>The data files of a standby may have changes up to here, so it needs its WAL that far.</summary>
+    /// <summary>
+    /// The LSN from which a standby's data is consistent. Its data files may have changes up to here, so it needs its
+    /// WAL that far.
+    /// </summary>
     public ulong ConsistentFrom => WalText.LsnOf(TextOf("Minimum recovery ending location"));
 
-    /// <summary>The server has begun to replay a backup, and has not reached its end.</summary>
+    /// <summary>Whether the server has begun to replay a backup, and has not reached its end.</summary>
     public bool IsInBackup => WalText.LsnOf(TextOf("Backup start location")) != 0;
 
     /// <summary>
@@ -32,11 +35,16 @@ internal sealed class ControlFile(Dictionary<string, string> fields)
     /// </summary>
     public static ControlFile Read(ServerPaths paths)
     {
-        for (var attempt = 0; attempt < 5; attempt++)
-            if (new ServerPrograms(paths).Run("pg_controldata", paths.Data) is var lines
-                && !lines.Exists(line => line.Contains("CRC checksum")))
-                return new ControlFile(lines.Select(line => line.Split(':', 2)).Where(parts => parts.Length == 2)
-                    .DistinctBy(parts => parts[0]).ToDictionary(parts => parts[0], parts => parts[1].Trim()));
+        const int maxAttempts = 5;
+        for (var attempt = 0; attempt < maxAttempts; attempt++)
+        {
+            var lines = new ServerPrograms(paths).Run("pg_controldata", paths.Data);
+            if (lines.Exists(line => line.Contains("CRC checksum"))) continue;
+            var pairs = lines.Select(line => line.Split(':', 2)).Where(parts => parts.Length == 2);
+            return new ControlFile(
+                pairs.DistinctBy(parts => parts[0]).ToDictionary(parts => parts[0], parts => parts[1].Trim()));
+        }
+
         throw new IOException($"{paths.InData("global/pg_control")} is damaged: move {paths.Data} away for a new copy");
     }
 

@@ -23,7 +23,7 @@ internal sealed class CopyContext(string[] variables)
 
     public DatabaseSettings Settings => field ??= DatabaseSettings.Read(Parameter, out _);
 
-    /// <summary>The nodes that may hold a copy.</summary>
+    /// <summary>The nodes that may hold a copy. <c>OCF_NODES</c> lists each as its id, name and addresses.</summary>
     public CopyNode[] Nodes => field ??=
     [
         .. from node in (Find("OCF_NODES") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -32,6 +32,7 @@ internal sealed class CopyContext(string[] variables)
            select new CopyNode(new NodeId((byte)(ServerOptions.NumberOf(parts[0]) ?? 0)), parts[1], parts[2..]),
     ];
 
+    /// <summary>The local node; null if it is not among <see cref="Nodes"/>.</summary>
     public CopyNode? Self => Array.Find(Nodes, each => each.Name == Parameter("CRM_meta_on_node"));
 
     public bool IsRecurring => Parameter("CRM_meta_interval") is not (null or "0");
@@ -50,6 +51,7 @@ internal sealed class CopyContext(string[] variables)
     ]);
 
     /// <summary>Returns this context with the parameters of another major version.</summary>
+    /// <remarks>The place's parameters come first, because the first variable of a name wins.</remarks>
     public CopyContext At(ServerPlace place) =>
         new([.. place.Parameters.Select(it => $"OCF_RESKEY_{it}"), .. variables]);
 
@@ -58,9 +60,11 @@ internal sealed class CopyContext(string[] variables)
     public NodeSet NodesWhere(Func<string, bool> isMeant) =>
         Nodes.Where(each => isMeant(each.Name)).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
 
-    private string? Find(string name) =>
-        Array.Find(variables, each => each.StartsWith(name + "=", StringComparison.Ordinal))?[(name.Length + 1)..]
-            is { Length: > 0 } value
-            ? value
-            : null;
+    /// <summary>Returns the value of a variable; null if it is unset or empty.</summary>
+    private string? Find(string name)
+    {
+        var variable = Array.Find(variables, each => each.StartsWith(name + "=", StringComparison.Ordinal));
+        var value = variable?[(name.Length + 1)..];
+        return string.IsNullOrEmpty(value) ? null : value;
+    }
 }

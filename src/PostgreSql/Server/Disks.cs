@@ -16,7 +16,9 @@ internal static partial class Disks
     /// </summary>
     public const string KeptName = "ocf.kept";
 
-    /// <summary><c>pg_basebackup</c> leaves out such names, and so does <c>pg_rewind</c> below the top level.</summary>
+    /// <summary>
+    /// A name prefix that <c>pg_basebackup</c> skips, and that <c>pg_rewind</c> skips below the top level.
+    /// </summary>
     public const string NotCopied = "pgsql_tmp.";
 
     /// <summary>
@@ -25,8 +27,8 @@ internal static partial class Disks
     public static string KeptIn(string folder, string name) => Path.Combine(folder, KeptName, NotCopied + name);
 
     /// <summary>
-    /// Returns the given path in the agent's folder if that is on the same mount as the other folder, and otherwise its
-    /// counterpart inside the other folder.
+    /// Returns a path to which the folder's files can be renamed: the given path in the agent's home folder if that is
+    /// on the same mount, and otherwise its counterpart inside the folder itself.
     /// </summary>
     public static string Near(string folder, ServerPaths paths, string inHome) => MountOf(folder) == MountOf(paths.Home)
         ? inHome
@@ -38,6 +40,7 @@ internal static partial class Disks
     /// </summary>
     public static (ulong? Device, string Mount) MountOf(string path)
     {
+        // O_PATH: open the folder only to identify it, which needs no permission to read it.
         const int onlyPath = 0x200000;
         path = Existing(path);
         var folder = Libc.Open(path, onlyPath | Libc.CloseOnExec);
@@ -47,14 +50,15 @@ internal static partial class Disks
         return (Libc.IdentityOf(path)?.Device, mount);
     }
 
-    /// <returns>Which file system is too small for what its folders need together; null if none is.</returns>
+    /// <summary>Checks that each file system has room for the sum of what its folders need.</summary>
+    /// <returns>A message about a file system that is too small; null if none is.</returns>
     public static string? FindShortage(params IEnumerable<(string Folder, long Bytes)> needs) => (
         from need in needs
         group need by MountOf(need.Folder).Device into shared
         let folder = shared.MaxBy(each => each.Bytes).Folder
         let disk = new DriveInfo(Existing(folder))
         let bytes = shared.Sum(each => each.Bytes)
-        // These compress, so a copy may fit although its files are larger than the free space.
+        // ZFS and Btrfs compress, so a copy may fit although its files are larger than the free space.
         where bytes > disk.AvailableFreeSpace && disk.DriveFormat is not ("zfs" or "btrfs")
         select $"{folder} needs {(bytes >> 20) + 1} MB of space, and has {disk.AvailableFreeSpace >> 20} MB: "
             + "make room there").FirstOrDefault();
@@ -62,14 +66,16 @@ internal static partial class Disks
     /// <summary>The fullest of the copy's file systems, with a warning unless it has enough room.</summary>
     public static (DiskRoom Room, string? Warning) MeasureRoom(ServerPaths paths)
     {
-        var (folder, space) = ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data)
-            .Select(each => (Folder: each, Space: FileSpace.Of(Existing(each)))).MaxBy(each => RoomIn(each.Space));
+        var folders = ServerFiles.EntriesOf(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data);
+        var (folder, space) = folders
+            .Select(each => (Folder: each, Space: FileSpace.Of(Existing(each))))
+            .MaxBy(each => RoomIn(each.Space));
+        var room = RoomIn(space);
+        if (room == DiskRoom.Enough) return (room, null);
         var left = HasNoInodes(space) ? "no inodes" : $"{space.FreeBytes >> 20} MB";
-        return RoomIn(space) == DiskRoom.Enough
-            ? (DiskRoom.Enough, null)
-            : (RoomIn(space),
-                $"the disk of {new FileInfo(folder).LinkTarget ?? folder} has {left} left, "
-                + "so writes may fail: make room there");
+        var warning = $"the disk of {new FileInfo(folder).LinkTarget ?? folder} has {left} left, "
+            + "so writes may fail: make room there";
+        return (room, warning);
     }
 
     /// <summary>Whether the path is a real folder, not a link to one.</summary>
@@ -93,17 +99,20 @@ internal static partial class Disks
         }
         catch (DirectoryNotFoundException)
         {
-            // The clean-up after a restore runs in the background, and was faster.
+            // The background clean-up after a restore has removed the folder meanwhile.
         }
     }
 
     private static bool HasNoInodes(FileSpace space) => space is { Files: > 0, FreeFiles: 0 };
 
     /// <summary>A disk is full below 1 MB, and low below both 5 % and 1 GB.</summary>
-    private static DiskRoom RoomIn(FileSpace space) => space.Bytes == 0 ? DiskRoom.Enough
-        : space.FreeBytes < 1 << 20 || HasNoInodes(space) ? DiskRoom.Full
-        : space.FreeBytes < Math.Min(space.Bytes / 20, 1 << 30) ? DiskRoom.Low
-        : DiskRoom.Enough;
+    private static DiskRoom RoomIn(FileSpace space)
+    {
+        // A file system that reports no size cannot be judged.
+        if (space.Bytes == 0) return DiskRoom.Enough;
+        if (space.FreeBytes < 1 << 20 || HasNoInodes(space)) return DiskRoom.Full;
+        return space.FreeBytes < Math.Min(space.Bytes / 20, 1 << 30) ? DiskRoom.Low : DiskRoom.Enough;
+    }
 
     private static string Existing(string path) =>
         Directory.Exists(path) ? path : Existing(Path.GetDirectoryName(path) ?? "/");

@@ -9,14 +9,18 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal static partial class HungSession
 {
-    private const int OpenProcess = 434, BorrowDescriptor = 438, BothWays = 2;
+    /// <summary>The numbers of the system calls <c>pidfd_open</c> and <c>pidfd_getfd</c>.</summary>
+    private const int OpenProcess = 434, BorrowDescriptor = 438;
 
-    /// <summary>Shuts its sockets down, where the kernel lets the caller borrow them (<c>pidfd_getfd</c>).</summary>
+    /// <summary><c>SHUT_RDWR</c>: shuts a socket down in both directions.</summary>
+    private const int BothWays = 2;
+
+    /// <summary>Shuts the process's sockets down, if the kernel lets the caller duplicate their descriptors.</summary>
     public static void Disconnect(ServerProcess process)
     {
         var handle = (int)ServiceUser.SystemCall(OpenProcess, (uint)process.Id, second: 0, third: 0);
         if (handle < 0) return;
-        // Another process may have got the id meanwhile.
+        // Check again that the process is a killed one, because another may have got its id meanwhile.
         foreach (var number in process.IsKilled ? process.FindSockets() : [])
         {
             var borrowed = (int)ServiceUser.SystemCall(BorrowDescriptor, (uint)handle, (uint)number, third: 0);

@@ -9,6 +9,7 @@ namespace Ocf.PostgreSql;
 /// <param name="readSetting">Has the server compute a setting from that configuration.</param>
 internal sealed class MachineLimits(ServerPaths paths, string config, Func<string, string> readSetting)
 {
+    /// <summary>The value of <c>vm.overcommit_memory</c> with which the kernel does not overcommit.</summary>
     private const string StrictOvercommit = "2";
 
     private readonly List<Assignment> _settings = ConfigurationText.Read(config);
@@ -19,6 +20,7 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
     private static long NumberIn(string text) =>
         long.TryParse(text.Trim().Split(' ')[0], CultureInfo.InvariantCulture, out var number) ? number : 0;
 
+    /// <summary>Reads a number from <c>/proc/meminfo</c>, where sizes are in kilobytes; zero if it is absent.</summary>
     private static long MemoryFigure(string name) =>
         ServerFiles.Peek("/proc/meminfo").Split($"{name}:") is [_, var rest, ..] ? NumberIn(rest.Split('\n')[0]) : 0;
 

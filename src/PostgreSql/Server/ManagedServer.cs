@@ -21,9 +21,17 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private readonly Postmaster _postmaster = new(paths);
     private readonly Stopwatch _sinceReload = new(), _sinceShutdown = new();
     private ServerSettings? _written;
+
+    /// <summary>The command-line arguments that raise a standby's limits to those of its primary.</summary>
     private string[] _raised = [];
-    private string _stamp = "", _rulesFile = "", _upstream = "", _passwordFile = "";
+
+    /// <summary>A random value in the written settings, by which a session shows that they are loaded.</summary>
+    private string _stamp = "";
+
+    private string _rulesFile = "", _upstream = "", _passwordFile = "";
     private bool _isInForce, _wasReady;
+
+    /// <summary>The process id of the postmaster; zero if none was started.</summary>
     private int _process;
 
     public ServerSessions Sessions => field ??= new(_postmaster, (timeout, isForReplication) =>
@@ -39,13 +47,17 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <inheritdoc cref="ServerSettings.HoldsArchiving"/>
     public bool HoldsArchiving { get; set; }
 
-    /// <summary>See <see cref="ReplicationLogin.WithRules"/>.</summary>
+    /// <summary>
+    /// Whether <c>pg_upgrade</c> must be able to log in to every database. See
+    /// <see cref="ReplicationLogin.WithRules"/>.
+    /// </summary>
     public bool IsInspected { get; set; }
 
     /// <summary>Whether a package upgrade has replaced the executable that the server is running.</summary>
     public bool HasNewPrograms => Libc.IdentityOf($"/proc/{_process}/exe") is { } running
         && running != Libc.IdentityOf(Path.Combine(paths.Programs, "postgres"));
 
+    /// <summary>The synchronous replication rule, which <see cref="TryApply"/> puts into force.</summary>
     public SyncRule Rule { get; set; } = SyncRule.Never;
 
     public bool IsStarted => _process != 0 && !_sinceShutdown.IsRunning;
@@ -56,6 +68,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
 
     public bool HasEnded => ProcessEntry.Find(_process) is null;
 
+    /// <summary>Whether the server has an upstream to stream from.</summary>
     public bool IsAttached => _upstream != "";
 
     /// <summary>Whether a session has shown that the server did not load the agent's settings after a reload.</summary>
@@ -177,6 +190,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public void Promote()
     {
         const int userSignal = 10;
+        // Signal 10 is SIGUSR1, which makes the postmaster look for this file.
         File.WriteAllText(paths.InData("promote"), "");
         _postmaster.Signal(userSignal);
         SqlSession.Ping(_postmaster.Socket, Timeout);
@@ -216,10 +230,17 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <exception cref="ServerEnded">The server is no longer running.</exception>
     public bool IsReady()
     {
-        if (!HasEnded) return _wasReady = _wasReady || _postmaster.IsReady;
+        if (!HasEnded)
+        {
+            if (!_wasReady) _wasReady = _postmaster.IsReady;
+            return _wasReady;
+        }
+
         var words = _postmaster.LastLogMessage;
         if (_wasReady) throw new ServerEnded($"the server has ended: {words}; see {paths.Log}");
-        return TryRaiseLimits() ? false : throw new ServerEnded($"the server does not start: {words}");
+        // A standby exits at its start if its limits are too low. It is then restarted with higher ones.
+        if (!TryRaiseLimits()) throw new ServerEnded($"the server does not start: {words}");
+        return false;
     }
 
     /// <summary>
@@ -229,7 +250,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         || (!File.Exists(paths.InData("backup_label")) && !ControlFile.Read(paths).IsInBackup
             && WalEnd.Find(paths) is not null);
 
-    /// <summary>Restarts a standby whose primary has had higher limits.</summary>
+    /// <summary>
+    /// Restarts a standby with the higher limits that its primary has had. Returns false if no limit needs raising.
+    /// </summary>
     public bool TryRaiseLimits()
     {
         var raised = ServerLimits.Raised(paths);
@@ -252,10 +275,12 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         var shows = isNew ? false : ShowsSettings();
         if (shows == false && (isNew || _isInForce || _sinceReload.Elapsed > ReloadPause))
         {
+            // Unchanged settings that were in force, and no longer show, have been overridden by somebody else.
             if (!isNew && _isInForce) Overrides++;
             WriteSettings();
             _postmaster.Signal(Postmaster.Reload);
-            IgnoresReloads = !Postmaster.WaitFor(() => (shows = ShowsSettings()) != false, ReloadTimeout) && !isNew;
+            var hasTimedOut = !Postmaster.WaitFor(IsWaitOver, ReloadTimeout);
+            IgnoresReloads = hasTimedOut && !isNew;
             if (shows != true) OwnSettings.Check();
         }
 
@@ -263,7 +288,15 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         // The postmaster answers a ping only after it has signalled all its children. Only a sync rule depends on that.
         if (!_isInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
         IgnoresReloads = false;
-        return _isInForce = true;
+        _isInForce = true;
+        return true;
+
+        // The wait ends when a session shows the settings, or when there is no session to ask.
+        bool IsWaitOver()
+        {
+            shows = ShowsSettings();
+            return shows != false;
+        }
     }
 
     /// <summary>
@@ -333,6 +366,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         _sinceReload.Restart();
     }
 
+    /// <summary>Adds the agent's lines to <c>pg_hba.conf</c>, and returns whether the file has changed.</summary>
     private bool WriteRules() =>
         ServerFiles.Edit(_rulesFile, text => ReplicationLogin.WithRules(text, context(), IsInspected));
 

@@ -6,7 +6,7 @@ namespace Ocf.PostgreSql;
 /// <summary>Fits the output of other programs into the text fields of the protocol.</summary>
 internal static class MessageText
 {
-    /// <summary>The text as one line of at most so many bytes.</summary>
+    /// <summary>Returns the text as one line, truncated to at most that many bytes of UTF-8.</summary>
     public static string Fit(string text, int bytes)
     {
         var line = PlainText.Line(text);

@@ -11,18 +11,25 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     /// The configuration lines that all copies share. The lines implied by the parameter <c>pgbackrest</c> come last,
     /// so that the server's messages give the right line numbers for <c>settings</c>.
     /// </summary>
-    public string Common => options() is var given && given.Stanza == "" ? given.Settings : string.Join('\n',
-    [
-        given.Settings,
-        .. from line in new[] { "archive_mode = on", $"archive_command = {ServerSettings.Quote(ArchiveCommand)}" }
-           where !ServerSettings.NamesIn(line).Intersect(ServerSettings.NamesIn(given.Settings)).Any()
-           select line,
-    ]);
+    public string Common
+    {
+        get
+        {
+            var given = options();
+            if (given.Stanza == "") return given.Settings;
+            string[] implied = ["archive_mode = on", $"archive_command = {ServerSettings.Quote(ArchiveCommand)}"];
+            // An implied line is left out if the operator has set the same name.
+            var added = implied
+                .Where(line => !ServerSettings.NamesIn(line).Intersect(ServerSettings.NamesIn(given.Settings)).Any());
+            return string.Join('\n', [given.Settings, .. added]);
+        }
+    }
 
     public string CommonFile => paths.InHome("settings");
 
     private string ArchiveCommand => $"{new ArchiveTool(paths, options()).PgBackRest} archive-push %p";
 
+    /// <summary>This node's configuration file, or a file that includes both it and the common lines.</summary>
     private string OwnFile => Common == "" ? paths.Config : paths.InHome("combined.conf");
 
     /// <summary>Why the configuration does not load; empty if it did at the last check.</summary>
@@ -44,6 +51,7 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
             OwnFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
     }
 
+    /// <summary>Has the server read a setting, to test whether the configuration loads, and sets the error.</summary>
     public void Check()
     {
         try
@@ -62,8 +70,9 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     public void Refresh(Func<string, List<string[]>> query)
     {
         var rows = query("select name, setting, sourcefile, error from pg_file_settings order by seqno");
-        // A setting that only waits for a restart has an error too.
+        // A setting that only waits for a restart has an error here too, so an error needs a real check.
         if (Error != "" || rows.Exists(row => row[3] != "")) Check();
+        // Save nothing if a line could not be parsed, or if the server is running on the saved settings themselves.
         if (Error != "" || rows.Exists(row => row[0] == "" || row[2] == SavedFile)) return;
         ServerFiles.WriteIfChanged(SavedFile, string.Concat(
             from row in rows

@@ -11,9 +11,12 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class Postmaster(ServerPaths paths)
 {
+    /// <summary>The signals SIGHUP and SIGTERM.</summary>
     public const int Reload = 1, Terminate = 15;
 
+    /// <summary>The signals SIGINT and SIGQUIT, which request a fast and an immediate shutdown.</summary>
     private const int FastStop = 2, ImmediateStop = 3;
+
     private const long MaxLog = 64 << 20;
 
     public static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(5);
@@ -21,7 +24,10 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <summary>How long a server that has shut down may go on archiving.</summary>
     public static readonly TimeSpan ArchiverTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long a clean stop waits for WAL consumers other than the standbys.</summary>
     private static readonly TimeSpan ConsumerTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long an ordinary shutdown is given before further measures are considered.</summary>
     private static readonly TimeSpan DefaultStop = TimeSpan.FromMilliseconds(500);
 
     private string PidFile => paths.InData("postmaster.pid");
@@ -34,8 +40,10 @@ internal sealed class Postmaster(ServerPaths paths)
     /// </summary>
     public int? Id => ServerOptions.NumberOf(Lines[0]) is { } id && IsOfServer(id) ? id : null;
 
+    /// <summary>Whether the eighth line of the PID file says that the server accepts connections.</summary>
     public bool IsReady => Lines is [_, _, _, _, _, _, _, "ready", ..];
 
+    /// <summary>The path of the server's Unix socket, from the port and the folder in the PID file.</summary>
     public string Socket => Lines is [_, _, _, var port, not "" and var folder, ..]
         ? Path.Combine(paths.Data, folder, $".s.PGSQL.{port}")
         : throw new IOException("the server has no Unix socket: set unix_socket_directories");
@@ -47,17 +55,22 @@ internal sealed class Postmaster(ServerPaths paths)
         {
             var lines = TailOf(paths.Log);
             // With logging_collector the rest goes to a file that the server names.
-            if (Array.FindLast(lines, each => !each.Contains(" ocf: "))?.Contains("Future log output") == true
-                && ServerFiles.Peek(paths.InData("current_logfiles")).Split('\n')[0].Split(' ', 2) is [_, var file])
-                lines = TailOf(paths.InData(file));
+            var lastServerLine = Array.FindLast(lines, each => !each.Contains(" ocf: "));
+            if (lastServerLine is not null && lastServerLine.Contains("Future log output"))
+            {
+                var destination = ServerFiles.Peek(paths.InData("current_logfiles")).Split('\n')[0];
+                if (destination.Split(' ', 2) is [_, var file]) lines = TailOf(paths.InData(file));
+            }
+
+            // "the database system is starting up" and the like only refuse a client, and do not end the server.
             var fatal = Array.FindLast(lines, each => (each.Contains("FATAL") || each.Contains("PANIC"))
                 && !each.Contains("the database system is"));
             return ServerPrograms.MessageOf(fatal ?? lines[^1]);
         }
     }
 
-    /// <summary>Returns when the server has written its PID file, or has ended.</summary>
-    /// <returns>The id of the child.</returns>
+    /// <summary>Starts the server, and waits until it has written its PID file or has ended.</summary>
+    /// <returns>The process id of the postmaster.</returns>
     public int Start(string[] arguments)
     {
         using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
@@ -73,6 +86,7 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <summary>Opens the server log with O_APPEND, which .NET does not use.</summary>
     public SafeFileHandle OpenLog()
     {
+        // O_WRONLY | O_APPEND
         const int append = 0x401;
         File.AppendAllText(paths.Log, "");
         return new SafeFileHandle(Libc.Open(paths.Log, append | Libc.CloseOnExec), ownsHandle: true);
@@ -143,10 +157,12 @@ internal sealed class Postmaster(ServerPaths paths)
     private void KillAll()
     {
         if (!HasProcesses()) return;
-        for (var waited = Stopwatch.StartNew(); Processes().ToList() is [_, ..] left; Thread.Sleep(10))
+        var waited = Stopwatch.StartNew();
+        while (Processes().ToList() is [_, ..] left)
         {
             if (waited.Elapsed > KillTimeout && left.TrueForAll(each => each.IsKilled)) return;
             ProcessEntry.Signal(left.Select(each => each.Id), ProcessEntry.Kill);
+            Thread.Sleep(10);
         }
     }
 
@@ -168,7 +184,8 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         try
         {
-            return ServerProcess.Below(id) is var left && left.Contains(ServerProcess.Archiver)
+            var left = ServerProcess.Below(id);
+            return left.Contains(ServerProcess.Archiver)
                 && !left.Contains(ServerProcess.Sender)
                 && ControlFile.Read(paths).State is "shut down" or "shut down in recovery";
         }
@@ -193,7 +210,8 @@ internal sealed class Postmaster(ServerPaths paths)
     /// </summary>
     public static bool WaitFor(Func<bool> condition, TimeSpan timeout)
     {
-        for (var watch = Stopwatch.StartNew(); !condition();)
+        var watch = Stopwatch.StartNew();
+        while (!condition())
         {
             if (watch.Elapsed >= timeout) return false;
             Thread.Sleep((int)Math.Clamp(watch.ElapsedMilliseconds / 20, 3, 200));
@@ -210,11 +228,11 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         try
         {
-            return Libc.IdentityOf($"/proc/{process}/cwd") is { } folder
-                && Path.GetFileName(new FileInfo($"/proc/{process}/exe").LinkTarget)
-                    is "postgres" or "postgres (deleted)"
-                && ((byFolder && folder == Libc.IdentityOf(paths.Data))
-                    || File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.Home}/"));
+            if (Libc.IdentityOf($"/proc/{process}/cwd") is not { } folder) return false;
+            var program = Path.GetFileName(new FileInfo($"/proc/{process}/exe").LinkTarget);
+            if (program is not ("postgres" or "postgres (deleted)")) return false;
+            if (byFolder && folder == Libc.IdentityOf(paths.Data)) return true;
+            return File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.Home}/");
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {

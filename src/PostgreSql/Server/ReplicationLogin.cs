@@ -5,8 +5,8 @@ using System.Text;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// How copies log in to each other: by SCRAM, as a role of their own. Programs read the password from a file,
-/// and the server gets only its verifier.
+/// Sets up the login with which copies connect to each other: a dedicated role that authenticates by SCRAM. Programs
+/// read the password from a file, and the server gets only its verifier.
 /// </summary>
 internal sealed class ReplicationLogin(string password)
 {
@@ -46,6 +46,7 @@ internal sealed class ReplicationLogin(string password)
             .. context.Nodes.SelectMany(each => each.Addresses).Select(NetworkOf).Distinct()
                 .Select(each => $"host replication,postgres {Role} {each} scram-sha-256"),
             $"host replication,all {Role} all reject",
+            // Convert the lines to the representation of the file: one character for each byte of UTF-8.
             .. context.Options.Rules.Select(line => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(line))),
         ];
         var own = rules.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(Mark, StringComparison.Ordinal));
@@ -53,6 +54,7 @@ internal sealed class ReplicationLogin(string password)
         return string.Join('\n', [.. first.Select(each => each + Mark), .. own, .. last, ""]);
     }
 
+    /// <summary>Writes the password file, in the format of <c>.pgpass</c>.</summary>
     public void WriteFile(ServerPaths paths) => ServerFiles.WriteIfChanged(
         paths.InHome("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
 

@@ -10,6 +10,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeId self)
 {
+    /// <summary>The SQL clauses that select the agent's own slots.</summary>
     private const string Ours = "from pg_replication_slots where slot_name ~ '^ocf_[0-9]+$'";
 
     /// <summary>
