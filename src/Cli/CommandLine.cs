@@ -21,6 +21,7 @@ internal static class CommandLine
         Recursive = true,
     };
 
+    /// <summary>The factories of the top-level commands, by name.</summary>
     private static readonly (string Name, Func<Terminal, Command> Create)[] Commands =
     [
         OfTestbed("demo", "Watch three simulated nodes survive a pulled cable"),
@@ -89,8 +90,8 @@ internal static class CommandLine
     /// <exception cref="TestbedNeeded">The terminal has no testbed, and the command needs one.</exception>
     public static async Task<int> RunAsync(IReadOnlyList<string> args, Terminal terminal)
     {
-        // Read the path now, so that the runtime caches it. After a package update, the kernel would name a deleted
-        // file.
+        // Read the process path now, so that the runtime caches it. After a package update, the kernel would report
+        // the path of a deleted file.
         _ = Environment.ProcessPath;
         if (args is [CommandGuard.Word, ..]) return CommandGuard.Run(args, terminal);
         if (PcsAdvice.For(args) is { } advice)
@@ -100,6 +101,7 @@ internal static class CommandLine
         }
 
         var tree = Tree(terminal, args.FirstOrDefault());
+        // A request for help on a command is rewritten to the form "COMMAND --help".
         var topic = HelpWords.FindTopic(tree, args);
         var words = topic is null ? HelpWords.TranslateVersion(args) : [.. topic, "--help"];
         var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, PcsWords.Translate(tree, words)));
@@ -158,9 +160,11 @@ internal static class CommandLine
         }
     }
 
+    /// <summary>Returns the entry for a command that the separate program <c>ocf-testbed</c> implements.</summary>
     private static (string, Func<Terminal, Command>) OfTestbed(string name, string description) =>
         (name, terminal => TestbedCommand.Create(terminal, name, description));
 
+    /// <summary>Returns whether the command's output is text for people, whose long lines may be wrapped.</summary>
     private static bool PrintsProse(ParseResult parsed)
     {
         var format = parsed.CommandResult.Children.OfType<OptionResult>()
@@ -200,22 +204,16 @@ internal static class CommandLine
         .Select(child => child is OptionResult option ? option.Option.Name : ((ArgumentResult)child).Argument.Name)
         .FirstOrDefault();
 
+    /// <summary>Prints what is wrong with the command line, and returns the exit code for a usage error.</summary>
     private static int Explain(ParseResult parsed, Terminal terminal)
     {
         var command = parsed.CommandResult;
         var typed = parsed.UnmatchedTokens.FirstOrDefault();
-        // The words after a wrong one may still have been understood.
+        // If the first word is unknown, blame the root command, even if the parser has matched the words after it.
         if (parsed.Tokens is [var first, ..] && first.Value == typed) command = parsed.RootCommandResult;
         if (typed is not null)
         {
-            var near = typed.StartsWith('-') ? Spelling.NearestOption(command, typed) : NearestCommand(command, typed);
-            var thing = typed.StartsWith('-') ? "option" : command.Command.Subcommands.Any() ? "command" : "argument";
-            var needed = command.Command.Options.FirstOrDefault(one =>
-                one.Required && command.GetResult(one) is not { Tokens.Count: > 0 });
-            var hint = near is not null ? $"; did you mean '{near}'?"
-                : thing == "argument" && needed is not null ? $"; did you mean '{needed.Name} {typed}'?"
-                : "";
-            terminal.Error.WriteLine($"ocf: there is no {thing} '{typed}' for '{PathOf(command)}'{hint}");
+            terminal.Error.WriteLine(DescribeUnknownWord(command, typed));
         }
         else if (parsed.Errors.Count == 0)
         {
@@ -229,6 +227,24 @@ internal static class CommandLine
 
         terminal.Error.WriteLine($"Try '{PathOf(command)} --help'.");
         return ExitCode.Usage;
+    }
+
+    /// <summary>Returns the error message for a word that the parser did not match, with a hint if possible.</summary>
+    private static string DescribeUnknownWord(CommandResult command, string word)
+    {
+        var isOption = word.StartsWith('-');
+        var suggestion = isOption ? Spelling.NearestOption(command, word) : NearestCommand(command, word);
+        var kind = "argument";
+        if (isOption) kind = "option";
+        else if (command.Command.Subcommands.Any()) kind = "command";
+
+        var missingOption = command.Command.Options.FirstOrDefault(option =>
+            option.Required && command.GetResult(option) is not { Tokens.Count: > 0 });
+        var hint = "";
+        if (suggestion is not null) hint = $"; did you mean '{suggestion}'?";
+        else if (kind == "argument" && missingOption is not null)
+            hint = $"; did you mean '{missingOption.Name} {word}'?";
+        return $"ocf: there is no {kind} '{word}' for '{PathOf(command)}'{hint}";
     }
 
     private static string? NearestCommand(CommandResult command, string word) =>

@@ -55,6 +55,7 @@ internal static class StopCommand
 
     private static bool IsAction(PreviewStep step) => step.Action != PreviewStep.LeaveRunning;
 
+    /// <summary>Returns the first predicted harm to a node, which a failed resource stop causes, or null.</summary>
     private static Consequence? BlockerIn(Previewed? preview) =>
         preview?.Consequences.FirstOrDefault(each => each is { Kind: Consequence.Node, IsHarmful: true });
 
@@ -90,9 +91,12 @@ internal static class StopCommand
         }
     }
 
+    /// <summary>Prints which nodes have stopped or detached, and fails if a node could not be reached.</summary>
+    /// <param name="before">The status before the cluster was stopped.</param>
     /// <param name="steps">
     /// The steps of the earlier dry run, used because no node is left to ask afterwards. Null if there was no dry run.
     /// </param>
+    /// <param name="terminal">Receives the output.</param>
     private static int Report(ClusterStatus before, IReadOnlyList<PreviewStep>? steps, Terminal terminal)
     {
         var left = steps?.Where(each => !IsAction(each)).ToList() ?? [];
@@ -106,7 +110,8 @@ internal static class StopCommand
         foreach (var each in left) terminal.Output.WriteLine($"  left running: {each.Resource} on {each.Node}");
         if (steps is null)
             terminal.Error.WriteLine($"warning: {Name}: what is unmanaged or in maintenance may be left running");
-        if (Names(node => node.IsUnclean) is not "" and var lost)
+        var lost = Names(node => node.IsUnclean);
+        if (lost != "")
             throw new CommandFailure(
                 ExitCode.Indeterminate, $"{Name}: could not reach {lost}; run 'systemctl stop ocf' there");
         return ExitCode.Success;

@@ -35,7 +35,8 @@ internal static class CompletionCommand
     private static IEnumerable<string> WordsAfter(string typed, Command program)
     {
         // The first word is the path by which the program was called.
-        var arguments = typed.IndexOf(' ') is > 0 and var end ? typed[end..] : "";
+        var firstSpace = typed.IndexOf(' ');
+        var arguments = firstSpace > 0 ? typed[firstSpace..] : "";
         var parsed = program.Parse("ocf" + arguments);
         if (parsed.CommandResult.Command is TestbedCommand && TestbedProgram.IsInstalled) throw new TestbedNeeded();
         return parsed.GetCompletions().Select(each => each.Label);

@@ -21,7 +21,8 @@ internal static class WaitCommand
         {
             var condition = new LiveCondition(parsed.GetRequiredValue(text), parsed.GetValue(socket));
             var seconds = parsed.GetValue(timeout);
-            for (var clock = Stopwatch.StartNew(); Check(condition) != true;)
+            var clock = Stopwatch.StartNew();
+            while (Check(condition) != true)
             {
                 if (clock.Elapsed.TotalSeconds >= seconds)
                     throw new CommandFailure(

@@ -50,44 +50,38 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// </returns>
     public async Task<string?> AwaitCarriedOutAsync(string? subject, ClusterStatus? before = null)
     {
-        try
-        {
-            await cluster.Client.Orders.SettleAsync(cluster.RemainingTime, cluster.Stop);
-        }
-        catch (Exception fault) when (fault is OutcomeUnknownException or RequestRefusedException)
-        {
-            throw new CommandFailure(
-                ExitCode.Indeterminate,
-                $"the change is in force, and not known to be carried out: {fault.Message}; see 'ocf status'");
-        }
-
+        await AwaitSettledAsync();
         var status = await cluster.StatusWithFactsAsync();
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
+        // The affected resources are the changed ones and the parts of the subject.
         var concerned = status.Resources.Where(each => changed.Contains(each.Id)
             || (subject is not null && each.IsPartOf(subject) && !WasBlocked(each, before))).ToList();
         var findings = status.ToSnapshot().Findings;
+        // An orphan is a resource that is no longer configured. This is the message for one that the change has left.
         var leftRunning =
             findings.FirstOrDefault(each => each.Is(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
         // Any failed stop may be what keeps a deleted resource running.
         var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
-        string[] failures =
-        [
-            .. from each in concerned
-               where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
-               from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
-               select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})",
-            .. from each in concerned
-               from stuck in each.Instances
-               where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
-               select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
-            .. from finding in findings
-               where finding.Is(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
-               select finding.Sentence,
-            .. from each in status.Resources
-               from stuck in each.Instances
-               where reportsEveryFailedStop && stuck.State == ResourceState.StopFailed
-               select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})",
-        ];
+        var runFailures =
+            from each in concerned
+            where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
+            from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
+            select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})";
+        var stopFailures =
+            from each in concerned
+            from stuck in each.Instances
+            where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
+            select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
+        var orphanStopFailures =
+            from finding in findings
+            where finding.Is(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
+            select finding.Sentence;
+        var blockingStopFailures =
+            from each in status.Resources
+            from stuck in each.Instances
+            where reportsEveryFailedStop && stuck.State == ResourceState.StopFailed
+            select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
+        string[] failures = [.. runFailures, .. stopFailures, .. orphanStopFailures, .. blockingStopFailures];
         var others = string.Concat(
             from each in status.Resources.Except(concerned)
             where !each.RunsOn.Any() && before?.Resources.Any(was => was.Id == each.Id && was.RunsOn.Any()) == true
@@ -100,6 +94,21 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         return (from each in status.Resources
                 where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()
                 select $"'{each.Id}' does not run: {each.Obstacle}").FirstOrDefault();
+    }
+
+    /// <summary>Waits until the cluster has nothing left to do.</summary>
+    private async Task AwaitSettledAsync()
+    {
+        try
+        {
+            await cluster.Client.Orders.SettleAsync(cluster.RemainingTime, cluster.Stop);
+        }
+        catch (Exception fault) when (fault is OutcomeUnknownException or RequestRefusedException)
+        {
+            throw new CommandFailure(
+                ExitCode.Indeterminate,
+                $"the change is in force, and not known to be carried out: {fault.Message}; see 'ocf status'");
+        }
     }
 
     /// <summary>

@@ -43,11 +43,15 @@ internal static class ChangePreview
         }
     }
 
+    /// <summary>Returns the reasons why the change would be refused, without those that --force overrides.</summary>
     private static IEnumerable<string> RefusalsOf(ChangeDecided decided, ChangeOptions options) =>
         decided.Outcome == ChangeOutcome.Outdated
             ? ["another change came first"]
             : from each in decided.Objections where !(each.CanBeForced && options.IsForced) select each.Why;
 
+    /// <summary>
+    /// Asks the cluster what the change would do. If the nodes must restart for it, the effect on all clients is added.
+    /// </summary>
     private static async Task<Previewed> ForeseeAsync(RunningCluster cluster, byte[] file, ChangeDecided decided)
     {
         var preview = await cluster.Client.Configuration.ForeseeAsync(file, decided, cluster.Stop);

@@ -34,21 +34,24 @@ internal static class ConfigCommand
             Make("history", "List the last changes: when, by which user, and what", parts: [], (_, cluster) =>
                 PrintHistoryAsync(cluster, terminal)),
             Make("rollback", "Return to an earlier revision of the configuration", [number, force, dryRun, noWait],
-                async (parsed, cluster) =>
-                {
-                    var wanted = parsed.GetRequiredValue(number);
-                    var history = await cluster.ReadHistoryAsync();
-                    if (!history.TryGetValue(wanted, out var change) || change is null)
-                        throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
-                    var earlier = RevisionHeader.Split(change.File, $"change {wanted}").File;
-                    // The running file may be an edit that names a retired key.
-                    await ApplyAsync(
-                        parsed, cluster, parsed.GetValue(dryRun), $"change {wanted}",
-                        running => KeepModes(
-                            running, KeyChanges.KeepKeys(history.Last().Value?.File ?? running, earlier, terminal),
-                            Scenarios.CommandedModes.KeepInRollback, terminal));
-                }),
+                RollBackAsync),
         };
+
+        async Task RollBackAsync(ParseResult parsed, RunningCluster cluster)
+        {
+            var wanted = parsed.GetRequiredValue(number);
+            var history = await cluster.ReadHistoryAsync();
+            if (!history.TryGetValue(wanted, out var change) || change is null)
+                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
+            var earlier = RevisionHeader.Split(change.File, $"change {wanted}").File;
+            await ApplyAsync(parsed, cluster, parsed.GetValue(dryRun), $"change {wanted}", running =>
+            {
+                // Use the keys of the latest change, because the running file may be an edit that names a retired key.
+                var latest = history.Last().Value?.File ?? running;
+                var withCurrentKeys = KeyChanges.KeepKeys(latest, earlier, terminal);
+                return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.KeepInRollback, terminal);
+            });
+        }
 
         Task ApplyFileAsync(ParseResult parsed, RunningCluster cluster, bool isDryRun)
         {
@@ -158,7 +161,7 @@ internal static class ConfigCommand
 
     private static byte[] ReadWithModes(string path, byte[] running, Terminal terminal)
     {
-        // Errors must name the lines of the file as it is written.
+        // Parse the file before modes are added to it, so that errors give the line numbers of the file as written.
         var written = InputFiles.ReadBytes(path);
         ConfigurationApplier.Read(written, path);
         return KeepModes(running, written, Scenarios.CommandedModes.Keep, terminal);

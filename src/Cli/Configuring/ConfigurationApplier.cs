@@ -15,6 +15,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// <summary>The warnings printed so far, so that a retried edit does not repeat them.</summary>
     private readonly HashSet<string> _warnings = [];
 
+    /// <summary>Parses a cluster file, and fails the command with its errors if it is invalid.</summary>
     public static ClusterFile Read(byte[] file, string name)
     {
         var read = ClusterFileReader.Read(file, name);
@@ -27,13 +28,18 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// Applies a whole file. If the file has the revision header of <c>ocf config show</c>, it replaces only that
     /// revision, unless the change is forced.
     /// </summary>
+    /// <param name="write">Returns the new file, given the running one.</param>
+    /// <param name="name">The name of the new file in error messages.</param>
+    /// <returns>The applied change, or null after a dry run.</returns>
     public async Task<AppliedChange?> ReplaceAsync(Func<byte[], byte[]> write, string name)
     {
         var running = await cluster.ReadAsync();
         var written = write(running.File);
         var (revision, file) = RevisionHeader.Split(written, name);
         var expected = options.IsForced ? running.Revision : revision ?? running.Revision;
-        return await ReportAsync(await SendAsync(running, file, Read(written, name), expected));
+        var next = Read(written, name);
+        var sent = await SendAsync(running, file, next, expected);
+        return await ReportAsync(sent);
     }
 
     /// <summary>Applies an edit. If another change comes first, the edit is made again on top of that one.</summary>
@@ -115,6 +121,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         };
     }
 
+    /// <summary>Prints the cluster's decision, throws if it is a refusal, and waits until the change is in force.</summary>
     /// <returns>Null after a dry run.</returns>
     private async Task<AppliedChange?> ReportAsync(Sent sent)
     {
@@ -145,25 +152,30 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         return change;
     }
 
+    /// <summary>Prints the settings that differ, and then what the change does to resources and nodes.</summary>
     private void WriteDifference(Sent sent)
     {
         var now = sent.Now;
         var next = sent.Next;
         var lines = sent.Difference.Lines.ToList();
-        var keys = (Now: KeyChanges.Describe(now), Next: KeyChanges.Describe(next));
-        if (keys.Now != keys.Next) lines.Add($"~ key-file: {keys.Now} -> {keys.Next}");
+        var currentKeys = KeyChanges.Describe(now);
+        var nextKeys = KeyChanges.Describe(next);
+        if (currentKeys != nextKeys) lines.Add($"~ key-file: {currentKeys} -> {nextKeys}");
         if (now.Access != next.Access) lines.Add($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
+
         Add("reloads while it runs", [.. sent.Active.Except(sent.Stopped)]);
         var renamed = Renames.Between(now.Cluster.Resources, next.Cluster.Resources);
         var adopted = now.Cluster.Resources.Where(each => renamed.ContainsKey(each.Id) && !Renames.Restart(each));
         string[] stopped = [.. sent.Stopped.Except(adopted.Select(each => each.Id))];
         string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !renamed.ContainsKey(id))];
+
         Add("is renamed, and restarts with its dependents if its agent knows it by the id",
             [.. renamed.Select(each => $"{each.Key} -> {each.Value}")]);
         Add("stops while it changes", [.. stopped.Except(deleted)]);
         Add("stops and is deleted", deleted);
-        if (stopped.Length > 0 && (now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(it => it.Members.Count > 1)))
+        var hasOrdering = now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(each => each.Members.Count > 1);
+        if (stopped.Length > 0 && hasOrdering)
             lines.Add("later members of their groups, and resources ordered after them, may stop too");
         Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
         Add("is a systemd unit, which ignores its parameters",
@@ -183,13 +195,16 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         }
     }
 
+    /// <summary>A change that was sent to the cluster, with the cluster's decision on it.</summary>
     /// <param name="Active">The outdated resources that were running and managed.</param>
     private sealed record Sent(
         byte[] File, ClusterFile Now, ClusterFile Next, ConfigurationDifference Difference, string[] Active,
         ChangeDecided Decided)
     {
+        /// <summary>The outdated resources that were running, but are unmanaged or in maintenance.</summary>
         public required string[] Unmanaged { get; init; }
 
+        /// <summary>The active resources that have to stop, because they cannot reload their parameters.</summary>
         public string[] Stopped => [.. Active.Except(Decided.Reloadable)];
     }
 }

@@ -48,15 +48,17 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
     {
         var before = ByPath(now);
         var after = ByPath(next);
-        return
-        [
-            .. from path in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal)
-               let old = before.TryGetValue(path, out var was) ? was : default(Setting?)
-               let @new = after.TryGetValue(path, out var @is) ? @is : default(Setting?)
-               where old?.Value != @new?.Value
-               select old is null ? $"+ {path}: {@new?.Shown}"
-                   : @new is null ? $"- {path}: {old?.Shown}"
-                   : $"~ {path}: {old?.Shown} -> {@new?.Shown}",
-        ];
+        var lines = new List<string>();
+        foreach (var path in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal))
+        {
+            var oldSetting = before.TryGetValue(path, out var foundBefore) ? foundBefore : default(Setting?);
+            var newSetting = after.TryGetValue(path, out var foundAfter) ? foundAfter : default(Setting?);
+            if (oldSetting?.Value == newSetting?.Value) continue;
+            if (oldSetting is null) lines.Add($"+ {path}: {newSetting?.Shown}");
+            else if (newSetting is null) lines.Add($"- {path}: {oldSetting?.Shown}");
+            else lines.Add($"~ {path}: {oldSetting?.Shown} -> {newSetting?.Shown}");
+        }
+
+        return [.. lines];
     }
 }

@@ -16,11 +16,7 @@ internal static class FileCheck
         {
             var bytes = InputFiles.ReadBytes(path);
             ForeignFormat.PointToManual(path, bytes, terminal);
-            var size = ClusterFileReader.IsMeant(bytes) || TestbedProgram.IfInstalled(terminal) is not { } testbed
-                ? SizeOf(
-                    ClusterFileReader.Read(bytes, path),
-                    file => FitsLimits(file, bytes, path, terminal) ? Size(file, path, terminal) : null, terminal)
-                : testbed.CheckScenario(bytes, path, terminal);
+            var size = CheckFile(bytes, path, terminal);
             if (size is null) bad++;
             else terminal.Output.WriteLine($"{path}: {terminal.Good("good")}, {size}");
         }
@@ -44,6 +40,19 @@ internal static class FileCheck
         ];
         InputFiles.Show(found, terminal);
         return result.Value is null || found.Any(each => each.Severity == Severity.Error) ? null : size(result.Value);
+    }
+
+    /// <summary>
+    /// Checks a cluster file, or a scenario if the testbed is installed. Returns a short description of its size, or
+    /// null if it has errors.
+    /// </summary>
+    private static string? CheckFile(byte[] bytes, string path, Terminal terminal)
+    {
+        if (!ClusterFileReader.IsMeant(bytes) && TestbedProgram.IfInstalled(terminal) is { } testbed)
+            return testbed.CheckScenario(bytes, path, terminal);
+        var result = ClusterFileReader.Read(bytes, path);
+        return SizeOf(
+            result, file => FitsLimits(file, bytes, path, terminal) ? Size(file, path, terminal) : null, terminal);
     }
 
     /// <summary>
@@ -85,6 +94,8 @@ internal static class FileCheck
         foreach (var alert in file.Cluster.Alerts.Where(each => each.Options.IsEnabled))
             if (ProgramFile.WhyNotRunnable(alert.Path) is { } why)
                 terminal.Error.WriteLine($"{path}: warning: the agent of the alert {alert.Id}: {why}");
+
+        // A fingerprint of zeros is a placeholder. For the arbiters of tickets, the last digit may be anything.
         if (file.Cluster.Quorum.Device?.Arbiter is { } arbiter && arbiter.Fingerprint.All(digit => digit == '0'))
             terminal.Error.WriteLine(
                 $"{path}: warning: the arbiter's vote is missing while 'fingerprint' is a placeholder; write the one "

@@ -28,8 +28,11 @@ internal sealed record IntroducedError(string Text, bool IsRefused)
                 $"{each.Mistake.Problem}; {each.Mistake.ClusterFileRemedy} [{each.Kind}]",
                 IsRefused: each.Kind == AddressOfNode.Check.Kind))
             .ToLookup(each => each.IsRefused);
-        List<IntroducedError> shown = [.. added[true], .. added[false].Take(MaxWarnings)];
-        if (added[false].Count() - MaxWarnings is > 0 and var more)
+        var refusals = added[true];
+        var warnings = added[false];
+        List<IntroducedError> shown = [.. refusals, .. warnings.Take(MaxWarnings)];
+        var more = warnings.Count() - MaxWarnings;
+        if (more > 0)
             shown.Add(new($"the change brings {Words.Count(more, "more error")}; see 'ocf doctor'", IsRefused: false));
         return shown;
     }

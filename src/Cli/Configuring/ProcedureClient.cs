@@ -35,6 +35,7 @@ internal sealed class ProcedureClient(RunningCluster cluster, ProcedureGoal goal
         };
     }
 
+    /// <summary>Returns whether the objection blocks the procedure, that is, <c>--force</c> does not override it.</summary>
     public bool Stands(Objection objection) => !objection.CanBeForced || !isForced;
 
     private Task<ChangeDecided> SendAsync(bool isDryRun) =>

@@ -26,15 +26,25 @@ internal static class RevisionHeader
             ExitCode.Usage, $"{name}: '{Prefix}' needs the number that 'ocf config show' has printed there"),
     };
 
+    /// <summary>
+    /// Returns the text after the header's prefix, and the file without the header line. The text is null if the file
+    /// has no header.
+    /// </summary>
     private static (string? Word, byte[] File) Remove(byte[] file)
     {
         var prefix = Encoding.ASCII.GetBytes(Prefix);
         var start = file.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
-        for (int end; start < file.Length; start = end)
+        while (start < file.Length)
         {
-            end = Array.IndexOf(file, (byte)'\n', start) is >= 0 and var last ? last + 1 : file.Length;
-            if (!file.AsSpan(start).StartsWith(prefix)) continue;
-            return (Encoding.UTF8.GetString(file[(start + prefix.Length)..end]), [.. file[..start], .. file[end..]]);
+            var newline = Array.IndexOf(file, (byte)'\n', start);
+            var end = newline >= 0 ? newline + 1 : file.Length;
+            if (file.AsSpan(start).StartsWith(prefix))
+            {
+                var value = Encoding.UTF8.GetString(file[(start + prefix.Length)..end]);
+                return (value, [.. file[..start], .. file[end..]]);
+            }
+
+            start = end;
         }
 
         return (null, file);

@@ -28,6 +28,7 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
     /// <summary>Restarts the timeout, so that the time a user spent at a prompt does not count.</summary>
     public void RestartTimeout() => _began = Stopwatch.GetTimestamp();
 
+    /// <summary>Returns the cluster file that the local node runs, with its revision.</summary>
     public Task<ConfigurationRevision> ReadAsync() => CallAsync(ReadAsync);
 
     public Task<T> CallAsync<T>(Func<Cluster, CancellationToken, Task<T>> call) =>

@@ -26,19 +26,23 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// <summary>A procedure has failed if copies fail, and the database has had no primary for this long.</summary>
     private static readonly TimeSpan OutageTimeout = TimeSpan.FromSeconds(45);
 
-    private readonly Stopwatch _sinceLine = Stopwatch.StartNew(), _outage = new();
+    private readonly Stopwatch _sinceLine = Stopwatch.StartNew();
+
+    /// <summary>Measures how long the database has had no primary.</summary>
+    private readonly Stopwatch _outage = new();
+
     private (string Stage, string Copies) _shown;
 
     public bool Waits { get; init; } = true;
 
+    /// <summary>Runs the command. A command without a goal cancels the running procedure.</summary>
     public async Task<int> RunAsync(DatabaseOrder order, bool isDryRun)
     {
         var what = $"{order.Goal?.Word ?? "cancel"} {order.Resource}";
         try
         {
-            var preview =
-                await new Previews(
-                    what, socket, terminal, stop).GetAsync(new OrderDatabase(Fresh(order), IsDryRun: true));
+            var previews = new Previews(what, socket, terminal, stop);
+            var preview = await previews.GetAsync(new OrderDatabase(Fresh(order), IsDryRun: true));
             if (isDryRun) await PrintDryRunAsync(what, order, preview);
             else if (preview.IsSoAlready) terminal.Output.WriteLine($"{what}: nothing to change");
             else if (order.Goal is null) await CancelAsync(what, order, preview);
@@ -73,12 +77,16 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     {
         var isFree = preview is { Objection: "", IsSoAlready: false }
             && (await ReadAsync(order.Resource))?.Procedure is not { IsOpen: true, IsCheckOnly: false };
-        if (isFree && order.Goal is { Task: not DatabaseTask.Restart }
-            && await BeginAsync(what, order with { IsCheckOnly = true }) is { } id)
-            preview = preview with
+        if (isFree && order.Goal is { Task: not DatabaseTask.Restart })
+        {
+            var checkId = await BeginAsync(what, order with { IsCheckOnly = true });
+            if (checkId is { } id)
             {
-                Objection = (await FollowAsync(what, order.Resource, id, each => !each.IsOpen)).Procedure.Failure,
-            };
+                var finished = await FollowAsync(what, order.Resource, id, each => !each.IsOpen);
+                preview = preview with { Objection = finished.Procedure.Failure };
+            }
+        }
+
         Previews.Print(what, preview, terminal);
     }
 
@@ -145,12 +153,16 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             return;
         }
 
+        // A partly undone upgrade is cancelled by pointing the resource at the newer version again.
         if (database?.UndoneInPart is { } upgraded) await MoveAsync(order.Resource, upgraded);
         var serves = HasPrimary(await ReadUntilAsync(order.Resource, HasPrimary, OutageTimeout));
         terminal.Output.WriteLine(
             $"{what}: done{(serves ? "" : ", but the database has no primary; see 'ocf status'")}");
     }
 
+    /// <summary>
+    /// Throws unless the procedure has ended with a failure, which is how the status shows a cancellation.
+    /// </summary>
     /// <param name="now">The procedure that the status shows after the cancel command.</param>
     internal static void CheckIsCancelled(string what, string resource, ProcedureSummary open, ProcedureSummary? now)
     {
@@ -178,15 +190,26 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         _ => "the data directories of the newer version still have the commits since the upgrade",
     };
 
+    /// <summary>
+    /// Polls the database until the condition holds or the timeout expires, and returns its last state. Returns null if
+    /// the status does not list the database.
+    /// </summary>
     private async Task<DatabaseSummary?> ReadUntilAsync(
         string resource, Func<DatabaseSummary, bool> isReached, TimeSpan timeout)
     {
-        for (var waited = Stopwatch.StartNew(); ; await Task.Delay(Pause, stop))
-            if (await ReadAsync(resource) is var database
-                && (database is null || isReached(database) || waited.Elapsed > timeout))
-                return database;
+        var waited = Stopwatch.StartNew();
+        while (true)
+        {
+            var database = await ReadAsync(resource);
+            if (database is null || isReached(database) || waited.Elapsed > timeout) return database;
+            await Task.Delay(Pause, stop);
+        }
     }
 
+    /// <summary>
+    /// Follows a procedure until it ends or fails, unless the command does not wait. If the procedure needs new resource
+    /// parameters, this first waits for the nodes' check, and then sends them.
+    /// </summary>
     private async Task<(DatabaseSummary, ProcedureSummary)> AwaitAsync(string what, string resource, ulong id)
     {
         var now = await FollowAsync(
@@ -195,6 +218,10 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         return Waits ? await FollowAsync(what, resource, id, each => !each.IsOpen || each.Failure != "") : now;
     }
 
+    /// <summary>
+    /// Changes the resource's parameters to the given server version and paths. The change asks for no confirmation,
+    /// and prints to standard error.
+    /// </summary>
     private async Task MoveAsync(string resource, ServerPlace place)
     {
         var cluster = new RunningCluster(socket, ChangeTimeout, stop);
@@ -220,6 +247,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         }
     }
 
+    /// <summary>Sends the command to the cluster, and retries if it conflicts with another write.</summary>
     /// <returns>The id of the procedure that pursues the command's goal, or null if there is none.</returns>
     private async Task<ulong?> BeginAsync(string what, DatabaseOrder order)
     {
@@ -229,6 +257,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             var (answers, _) = await new Cluster(LocalNode.PathOf(socket)).CallAsync<ClientAnswer>(request, stop);
             switch (answers[0])
             {
+                // A preview as the answer means that the node has not stored the command.
                 case Previewed { Outcome: OperatorOutcome.Done, Objection: "" } answer:
                     return answer.IsSoAlready || order.IsCheckOnly
                         ? null
@@ -246,6 +275,9 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         throw Refusal(what, "its copies keep changing; see 'ocf status'");
     }
 
+    /// <summary>
+    /// Polls the procedure and prints its progress until the condition holds. Fails if the status stops showing it.
+    /// </summary>
     private async Task<(DatabaseSummary Database, ProcedureSummary Procedure)> FollowAsync(
         string what, string resource, ulong id, Func<ProcedureSummary, bool> isReached)
     {
@@ -272,9 +304,9 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// </summary>
     private void CheckOutage(string what, ClusterStatus status, DatabaseSummary database, ProcedureSummary procedure)
     {
-        if (HasPrimary(database) || procedure.Stage is not (DatabaseStage.Ready or DatabaseStage.Following))
-            _outage.Reset();
-        else _outage.Start();
+        var shouldHavePrimary = procedure.Stage is DatabaseStage.Ready or DatabaseStage.Following;
+        if (!HasPrimary(database) && shouldHavePrimary) _outage.Start();
+        else _outage.Reset();
         var failures = status.Resources.Where(each => each.Id == database.Id).SelectMany(each => each.Instances)
             .Where(each => each is { FailCount: > 0, State: ResourceState.Failed or ResourceState.Stopped }).ToList();
         if (_outage.Elapsed < OutageTimeout || failures is not [var failed, ..]) return;
@@ -299,11 +331,12 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var copies = string.Concat(
             from copy in database.Copies
             where procedure.Awaited.Contains(copy.Node) && copy.Phase is not (CopyPhase.Running or CopyPhase.Streaming)
-            select $"; {copy.Node} is {copy.Activity}" + (copy.Fault != "" ? $" ({copy.Fault})"
-                : copy.Phase == CopyPhase.Stopped ? " (if it stays so, see 'ocf status', and fix that or cancel)"
-                : ""));
-        if (procedure.Activity == _shown.Stage && (copies == _shown.Copies || _sinceLine.Elapsed < ProgressPause))
-            return;
+            let stoppedHint = copy.Phase == CopyPhase.Stopped
+                ? " (if it stays so, see 'ocf status', and fix that or cancel)"
+                : ""
+            select $"; {copy.Node} is {copy.Activity}" + (copy.Fault != "" ? $" ({copy.Fault})" : stoppedHint));
+        var isSameStage = procedure.Activity == _shown.Stage;
+        if (isSameStage && (copies == _shown.Copies || _sinceLine.Elapsed < ProgressPause)) return;
         _shown = (procedure.Activity, copies);
         _sinceLine.Restart();
         terminal.Error.WriteLine($"{procedure.Name}: {procedure.Activity}{copies}");
@@ -322,14 +355,16 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
                where procedure.Goal.Task == DatabaseTask.Restart && copy.NeedsRestart
                select $"{copy.Node} has a {copy.Notes.First()}",
         ];
-        return $"done{(primary is null ? "" : $", {primary.Node} is the primary")}"
-            + (left is [] ? "" : $", but {string.Join("; ", left)}")
-            + (procedure.Result is { End: var end, LastCommit: var time }
-                ? $"\nrestored up to {CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}"
-                    + (time == 0 ? "" : $", with the last commit at {CopyWords.Timestamp(time)}")
-                : "")
-            + (procedure.Goal.Task == DatabaseTask.Upgrade
-                ? "\nnext: update the cluster file that you keep and your backup tool, take a backup, and run ANALYZE"
-                : "");
+        var text = $"done{(primary is null ? "" : $", {primary.Node} is the primary")}";
+        if (left is not []) text += $", but {string.Join("; ", left)}";
+        if (procedure.Result is { End: var end, LastCommit: var time })
+        {
+            text += $"\nrestored up to {CopyWords.Lsn(end.Lsn)} on timeline {end.Timeline}";
+            if (time != 0) text += $", with the last commit at {CopyWords.Timestamp(time)}";
+        }
+
+        if (procedure.Goal.Task == DatabaseTask.Upgrade)
+            text += "\nnext: update the cluster file that you keep and your backup tool, take a backup, and run ANALYZE";
+        return text;
     }
 }

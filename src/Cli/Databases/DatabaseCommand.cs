@@ -81,6 +81,7 @@ internal static partial class DatabaseCommand
             + "'2027-01-03 14:05:00+01', or write latest, lsn:LSN, xid:ID or name:RESTORE-POINT");
     }
 
+    /// <summary>Parses a PostgreSQL log sequence number: its two 32-bit halves in hex, separated by a slash.</summary>
     private static ulong LsnOf(string text) => text.Split('/') is [var high, var low]
         && uint.TryParse(high, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var upper)
         && uint.TryParse(low, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var lower)
@@ -99,6 +100,7 @@ internal static partial class DatabaseCommand
             throw new CommandFailure(ExitCode.Usage, $"'{text}' is no major version; write one such as 18");
         var given = new Dictionary<string, string>();
         foreach (var word in words)
+            // The limit is in UTF-8 bytes, so the length is checked against a quarter of it.
             if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PlaceKeys.Contains(key)
                 || path.Length > ServerPlace.MaxPath / 4 || !given.TryAdd(key, path))
                 throw new CommandFailure(
@@ -140,6 +142,7 @@ internal static partial class DatabaseCommand
         return command;
     }
 
+    /// <summary>Matches a date, a time with optional seconds, and a zone: Z, UTC, or an offset like +01:00.</summary>
     [GeneratedRegex(@"^(?<clock>\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d(\.\d+)?)?)"
         + @" ?(Z|UTC|(?<hours>[+-]\d\d)(:?(?<minutes>\d\d))?)\z")]
     private static partial Regex Timestamp();

@@ -33,8 +33,10 @@ internal static class ArmingCommands
     /// </summary>
     private static async Task AwaitAllNodesAsync(RunningCluster cluster, bool disarms)
     {
-        while (Lagging(await cluster.StatusWithFactsAsync(), disarms) is not "" and var nodes)
+        while (true)
         {
+            var nodes = Lagging(await cluster.StatusWithFactsAsync(), disarms);
+            if (nodes == "") return;
             if (cluster.IsOverdue)
                 throw new CommandFailure(
                     ExitCode.Timeout,
@@ -44,6 +46,10 @@ internal static class ArmingCommands
         }
     }
 
+    /// <summary>
+    /// Lists the members that do not report the new state yet, and the other nodes that may be running. Returns an empty
+    /// string if there are none.
+    /// </summary>
     private static string Lagging(ClusterStatus status, bool disarms) => string.Join(
         ", ",
         from node in status.Nodes

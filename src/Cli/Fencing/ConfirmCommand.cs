@@ -42,10 +42,12 @@ internal static class ConfirmCommand
                 what, await new Previews(what, socket, terminal, stop).GetAsync(new PreviewLoss(target)), terminal);
     }
 
+    /// <summary>Returns the warning for a confirmation that is given on a node without quorum.</summary>
     private static async Task<string> RiskAsync(Cluster cluster, string self, string target, CancellationToken stop)
     {
         var running = await cluster.Configuration.GetAsync(stop);
-        return Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value?.Cluster.Quorum.TwoNode == true
+        var file = Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value;
+        return file?.Cluster.Quorum.TwoNode == true
             ? $"if {target} has run without {self}, then {self} lacks the configuration changes, commands, "
                 + "attributes, tickets and applications' state of that time, and a replica that it promotes lacks the "
                 + $"writes. In that case move the data directory of {target} away before it starts again, "

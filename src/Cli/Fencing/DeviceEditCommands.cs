@@ -69,14 +69,17 @@ internal sealed class DeviceEditCommands(Terminal terminal)
             var id = parsed.GetRequiredValue(leading[0]);
             var words = parsed.GetValue(_settings) ?? [];
             var edit = create(parsed, words);
+
+            // Apply the edit to a copy of the running file, to get the device as it would be configured.
             var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop: default);
             var text = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);
             var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text ?? ""), fileName: "");
             if (read.Value?.Cluster is not { } cluster) return (edit, null); // The change itself reports errors.
             var device = cluster.Fencing.First(each => each.Id == id);
-            var faults = read.Diagnostics.Where(each => each.Code == Codes.DeviceSetting)
-                .Select(each => each.Message).Where(message => message.Contains($"'{id}'"))
-                .Concat(await AskAgentAsync(cluster, device, parsed.GetValue(_folder))).ToList();
+            var settingFaults = read.Diagnostics.Where(each => each.Code == Codes.DeviceSetting)
+                .Select(each => each.Message).Where(message => message.Contains($"'{id}'"));
+            var agentFaults = await AskAgentAsync(cluster, device, parsed.GetValue(_folder));
+            var faults = settingFaults.Concat(agentFaults).ToList();
             if (faults.Count > 0 && !parsed.GetValue<bool>("--force"))
                 throw new CommandFailure(
                     ExitCode.Usage, $"{string.Join("\nocf: ", faults)}\nocf: nothing was changed; --force overrides");
@@ -84,6 +87,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
             return (edit, null);
         }).With(_folder);
 
+    /// <summary>Returns why the device is unusable here, or else a message for each parameter its agent lacks.</summary>
     private static async Task<IEnumerable<string>> AskAgentAsync(
         ClusterConfiguration cluster, FencingDevice device, string? folder)
     {

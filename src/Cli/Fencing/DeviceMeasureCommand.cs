@@ -31,6 +31,7 @@ internal static class DeviceMeasureCommand
             using var site = await options.OpenAsync(parsed, terminal);
             var cycle = await PowerCycle.PrepareAsync(site, id, options.Node(parsed), TextWriter.Null);
             using var signals = new HeldSignals(terminal, "switching the node on first");
+            // A failure of the first cycle ends the command. Later failures are only printed.
             if (await cycle.RunAsync(signals.First) is { } problem)
                 throw new CommandFailure(ExitCode.Unsatisfied, problem);
             var cycles = cycle.SwitchesOn ? parsed.GetValue(times) : 1;

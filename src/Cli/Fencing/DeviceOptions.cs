@@ -33,6 +33,7 @@ internal sealed class DeviceOptions
 
     public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
 
+    /// <summary>Loads the cluster from the file of <c>--config</c>, or else from the local node.</summary>
     public async Task<DeviceSite> OpenAsync(ParseResult parsed, Terminal terminal)
     {
         if (parsed.GetValue(_file) is { } path)

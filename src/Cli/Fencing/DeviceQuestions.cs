@@ -25,9 +25,9 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     /// </summary>
     public async Task<bool> DryAsync(FencingDevice device)
     {
-        if (ReportMachine(device) is { } isHealthy) return isHealthy;
+        if (ReportMachine(device) is { } localResult) return localResult;
         var status = await site.StatusAsync();
-        isHealthy = true;
+        var isHealthy = true;
         foreach (var target in device.Targets)
         {
             var name = site.Cluster.NameOf(target);

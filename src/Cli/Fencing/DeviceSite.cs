@@ -18,6 +18,7 @@ internal sealed record DeviceSite(
     public async Task<Client.ClusterStatus?> StatusAsync() =>
         Running is null ? null : await LocalNode.StatusAsync(Socket, CancellationToken.None);
 
+    /// <summary>Returns the device with this id, and fails the command if there is none.</summary>
     /// <param name="id">Null for all devices.</param>
     public IReadOnlyList<FencingDevice> Devices(string? id)
     {

@@ -60,19 +60,23 @@ internal static class DeviceTestCommand
         var questions = new DeviceQuestions(site, terminal.Output);
         var failed = 0;
         foreach (var device in site.Devices(id))
-            if (!await (mode == "reach" ? questions.ReachAsync(device) : questions.DryAsync(device)))
-                failed++;
+        {
+            var hasPassed = mode == "reach" ? await questions.ReachAsync(device) : await questions.DryAsync(device);
+            if (!hasPassed) failed++;
+        }
+
         Conclude(failed);
     }
 
+    /// <summary>Implements <c>--mode status</c>, in which the running node queries the devices.</summary>
     private static async Task AskNodeAsync(Cluster cluster, string? id, Terminal terminal, CancellationToken stop)
     {
         var failed = 0;
         await foreach (var test in cluster.Fencing.TestPlugsAsync(id, stop))
         {
-            // No device is named when none could be asked.
+            // A result without a device means that no device could be queried.
             if (test.Device == "") throw new CommandFailure(ExitCode.Unsatisfied, test.Problem);
-            // A node of an earlier release asks for one plug.
+            // A node of an earlier release queries only the plug of one target, and does not fill in the list.
             var asked = test.Asked is [] ? test.Target : string.Join(", ", test.Asked.Order(StringComparer.Ordinal));
             var about = asked == "" ? "" : $" (asked for {asked})";
             terminal.Output.WriteLine($"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{about}");

@@ -30,10 +30,12 @@ internal static class FenceCommand
                 await FenceAsync(cluster, target, TimeSpan.FromSeconds(parsed.GetValue<int>("--timeout")), stop);
                 terminal.Output.WriteLine($"{target}: off");
             },
-            (parsed, stop) => parsed.GetValue(node) is { } target && !parsed.GetValue(dryRun)
-                ? new Previews($"fence {target}", parsed.GetValue<string?>("--socket"), terminal, stop)
-                    .GuardAsync(new PreviewLoss(target))
-                : Task.CompletedTask);
+            confirm: (parsed, stop) =>
+            {
+                if (parsed.GetValue(node) is not { } target || parsed.GetValue(dryRun)) return Task.CompletedTask;
+                var previews = new Previews($"fence {target}", parsed.GetValue<string?>("--socket"), terminal, stop);
+                return previews.GuardAsync(new PreviewLoss(target));
+            });
         command.Add(dryRun);
         command.Add(ConfirmCommand.Create(terminal));
         command.Add(History(terminal));

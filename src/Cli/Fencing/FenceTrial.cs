@@ -25,15 +25,23 @@ internal static class FenceTrial
         // A node of an earlier release reports no consequences and assumes quorum, so check for a loss of quorum here.
         if (preview.Consequences is [] && status.HasMember(target) && !KeepsQuorum(cluster, status, target))
             preview = preview with { Steps = [], Consequences = [Consequences.OfLostQuorum(cluster)] };
-        Previews.Print(
-            what, preview with { Steps =
-                [new(PreviewStep.Fence, Resource: "", target), .. preview.Steps], IsSoAlready = false },
-            terminal, [$"{what} by {string.Join(", or else by ", ways)}", .. preview.Steps.Select(step => $"{step}")]);
+        var previewWithFencing = preview with
+        {
+            Steps = [new(PreviewStep.Fence, Resource: "", target), .. preview.Steps],
+            IsSoAlready = false,
+        };
+        var fencingLine = $"{what} by {string.Join(", or else by ", ways)}";
+        Previews.Print(what, previewWithFencing, terminal, [fencingLine, .. preview.Steps.Select(step => $"{step}")]);
     }
 
-    public static bool KeepsQuorum(ClusterConfiguration cluster, ClusterStatus status, string lost) =>
-        cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-        || 2 * cluster.Nodes.Where(node => !node.IsRemote && node.Name != lost && status.HasMember(node.Name))
-            .Sum(node => node.Votes)
-        > cluster.Nodes.Sum(node => node.Votes);
+    /// <summary>Estimates whether the cluster can go on without a node, from the votes of the other members.</summary>
+    public static bool KeepsQuorum(ClusterConfiguration cluster, ClusterStatus status, string lost)
+    {
+        if (cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore) return true;
+        var remainingVotes = cluster.Nodes
+            .Where(node => !node.IsRemote && node.Name != lost && status.HasMember(node.Name))
+            .Sum(node => node.Votes);
+        var totalVotes = cluster.Nodes.Sum(node => node.Votes);
+        return 2 * remainingVotes > totalVotes;
+    }
 }

@@ -42,6 +42,7 @@ internal sealed class PowerCycle
     /// </summary>
     public bool SwitchesOn => _level.Devices.All(device => device.Cuts != FencingScope.Storage);
 
+    /// <summary>Checks that the node can safely be switched through the device, and creates the cycle.</summary>
     /// <exception cref="CommandFailure">
     /// The node cannot be fenced, or fencing it would cost a service or the quorum.
     /// </exception>
@@ -67,6 +68,7 @@ internal sealed class PowerCycle
             : throw Refusal($"only {node} can get its storage back: start the cluster, and leave out --config");
     }
 
+    /// <summary>Switches the node off, waits until the cluster has noticed, and switches the node on again.</summary>
     /// <returns>What went wrong; null if nothing did.</returns>
     public async Task<string?> RunAsync(CancellationToken stop)
     {
@@ -86,13 +88,15 @@ internal sealed class PowerCycle
 
         if (!SwitchesOn) _output.WriteLine($"{_node} gets its storage back by itself, within a minute");
         // Switch on even after a failure, because a device that did not answer may still have cut the power.
-        return await TurnAsync(PowerAction.On, PowerOutcome.On) is { } stuck
-            ? $"{(problem is null ? "" : $"{problem}; ")}{stuck}: switch {_node} on by hand"
-            : problem;
+        var stuck = await TurnAsync(PowerAction.On, PowerOutcome.On);
+        if (stuck is null) return problem;
+        var earlierProblem = problem is null ? "" : $"{problem}; ";
+        return $"{earlierProblem}{stuck}: switch {_node} on by hand";
     }
 
     private static CommandFailure Refusal(string why) => new(ExitCode.Unsatisfied, why);
 
+    /// <summary>Returns why the node must not be switched off in the running cluster, or null if it may.</summary>
     private static string? Objection(ClusterConfiguration cluster, ClusterStatus status, string node)
     {
         if (node == status.Details.Node) return "this is the node itself: run the command on another one";
@@ -104,6 +108,9 @@ internal sealed class PowerCycle
             : $"the cluster would lose its quorum without {node}";
     }
 
+    /// <summary>
+    /// Runs the level's guards, which must all pass before anything is switched. Returns the first failure, or null.
+    /// </summary>
     private async Task<string?> AskGuardsAsync()
     {
         foreach (var guard in _level.Guards)
@@ -129,17 +136,18 @@ internal sealed class PowerCycle
         foreach (var device in _level.Switches)
         {
             if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
-            // The agent has no state to show, and perhaps no 'on', or it has rebooted the node itself.
-            if (step != PowerAction.Off && _cuts.GetValueOrDefault(device.Id) is { IsStateless: true } cut
-                && (step == PowerAction.Status || (cut.ForbidsOn && !new FenceAgent(device, cut.Abilities).IsFabric)))
-                continue;
+            if (ShouldSkip(device, step)) continue;
             var run = await _site.Bench.AskAsync(device, _level.Target, step);
             if (step == PowerAction.Off) _cuts[device.Id] = run;
-            var failure = run.Outcome == wanted ? null
-                : run.Reason == "" ? $"it says that {_node} is {Word(run.Outcome)}"
-                : run.Reason;
+            string? failure = null;
+            if (run.Outcome != wanted)
+                failure = run.Reason == "" ? $"it says that {_node} is {Word(run.Outcome)}" : run.Reason;
             if (device.Id == _device.Id && step != PowerAction.On)
-                (step == PowerAction.Off ? Off : Status).Add(run.Took, failure);
+            {
+                var times = step == PowerAction.Off ? Off : Status;
+                times.Add(run.Took, failure);
+            }
+
             _output.WriteLine($"{device.Id}: {Word(step)} {_node}: {failure ?? Word(wanted)} ({Words.Span(run.Took)})");
             if (failure is not null) problem ??= $"{device.Id}: {Word(step)}: {failure}";
         }
@@ -147,6 +155,19 @@ internal sealed class PowerCycle
         return problem;
     }
 
+    /// <summary>
+    /// Returns whether a step that follows 'off' is impossible, because the device's agent is stateless. Such an agent
+    /// has no status to show, and it may lack the action 'on' or have rebooted the node itself.
+    /// </summary>
+    private bool ShouldSkip(FencingDevice device, PowerAction step)
+    {
+        if (step == PowerAction.Off) return false;
+        if (_cuts.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
+        if (step == PowerAction.Status) return true;
+        return offResult.ForbidsOn && !new FenceAgent(device, offResult.Abilities).IsFabric;
+    }
+
+    /// <summary>Waits until the node has left the view and is fenced. Returns a problem if it stays a member.</summary>
     private async Task<string?> AwaitLossAsync(CancellationToken stop)
     {
         var end = DateTime.UtcNow + _site.Timeout;

@@ -22,8 +22,8 @@ internal static class StorageCommand
             parsed.GetRequiredValue(file),
             async (path, token) =>
             {
-                var answer = await ReferenceStorage.AskAsync(
-                        path, string.Join(' ', parsed.GetRequiredValue(words)), token)
+                var request = string.Join(' ', parsed.GetRequiredValue(words));
+                var answer = await ReferenceStorage.AskAsync(path, request, token)
                     ?? throw new CommandFailure(ExitCode.Indeterminate, "the storage ended before it answered");
                 if (answer is not ['o', 'k', ..]) throw new CommandFailure(ExitCode.Unsatisfied, answer);
                 terminal.Output.WriteLine(answer);

@@ -51,8 +51,8 @@ internal static class ClientCommand
     }
 
     /// <summary>
-    /// Creates a command whose exit code decides whether a script continues, so an interruption does not count as
-    /// success.
+    /// Creates a command whose exit code decides whether a script continues. An interruption therefore gives
+    /// <see cref="ExitCode.Interrupted"/>, whereas the other commands treat it as success.
     /// </summary>
     public static Command CreateVerdict(
         string name, string description, Argument[] arguments, Option[] options,
@@ -115,7 +115,7 @@ internal static class ClientCommand
         }
         catch (Exception fault) when (fault is RequestRefusedException or BarrierBrokenException)
         {
-            // Also for a user without the right: scripts for 0.3.0 expect this code of these commands.
+            // A user who lacks the permission gets this exit code too, because scripts written for 0.3.0 expect it.
             throw new CommandFailure(ExitCode.Unsatisfied, fault.Message);
         }
         catch (OutcomeUnknownException fault)

@@ -29,10 +29,13 @@ internal sealed partial class CommandGuard
     private readonly int _command;
     private readonly Timer _expiry;
     private readonly Timer _kill;
+
+    /// <summary>When SIGKILL is due, as a tick count. Null until the tree is asked to end.</summary>
     private long? _killAt;
+
     private volatile bool _hasCommandEnded;
 
-    // Once it is set, only the processes of that session are ended.
+    /// <summary>The command's session, once its leftover jobs are awaited. From then on, only these are ended.</summary>
     private int? _session;
 
     private CommandGuard(int command, int lostGraceMs)
@@ -63,6 +66,7 @@ internal sealed partial class CommandGuard
         Interrupt,
     }
 
+    /// <summary>The entry point of the guard process: starts the command, and supervises it until it has ended.</summary>
     /// <param name="args">
     /// <see cref="Word"/>, the descriptors of the pipe and of the connection, three times in milliseconds (the grace
     /// after a loss, the usual grace, and the timeout of leftover jobs or -1 if they run on), and the command.
@@ -70,33 +74,41 @@ internal sealed partial class CommandGuard
     /// <returns>The exit code of the command, unless that would hide a job that was cut short.</returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal)
     {
-        const int setDescriptorFlags = 2, closeOnExec = 1, setName = 15;
-        if (args.Count < 7 || !args.Skip(1).Take(5).All(each => int.TryParse(each, out _))) return ExitCode.Usage;
-        int[] numbers = [.. args.Skip(1).Take(5).Select(each => int.Parse(each, CultureInfo.InvariantCulture))];
+        const int setDescriptorFlags = 2, closeOnExec = 1, setName = 15; // F_SETFD, FD_CLOEXEC and PR_SET_NAME.
+        const int numberCount = 5, commandIndex = 1 + numberCount;
+        if (args.Count <= commandIndex) return ExitCode.Usage;
+        var numberArguments = args.Skip(1).Take(numberCount);
+        if (!numberArguments.All(each => int.TryParse(each, out _))) return ExitCode.Usage;
+        int[] numbers = [.. numberArguments.Select(each => int.Parse(each, CultureInfo.InvariantCulture))];
+        var pipe = numbers[0];
         var lostGraceMs = numbers[2];
         var graceMs = numbers[3];
         var jobTimeoutMs = numbers[4];
-        // The command may drop its privileges, and must not keep those of the connection.
+
+        // The command must not inherit the pipe or the connection. It may drop its privileges, and would then still
+        // have those of the connection.
         foreach (var descriptor in numbers[..2]) _ = Libc.SetFlags(descriptor, setDescriptorFlags, closeOnExec);
         Libc.AdoptOrphans();
         using var signals = new EndSignals(signal => signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP);
         try
         {
             var session = SessionOf(0);
-            var command = ChildProcess.Start(Launch.Of([.. args.Skip(6)]));
-            // The command stays with the terminal. The guard is out of reach of 'kill -9 %1' and 'killall -9 ocf'.
+            var command = ChildProcess.Start(Launch.Of([.. args.Skip(commandIndex)]));
+            // The command stays in the terminal's session. The guard gets its own session and process name, so that
+            // 'kill -9 %1' and 'killall -9 ocf' do not hit it.
             _ = StartSession();
             _ = ControlProcess(setName, "command-guard", third: 0, fourth: 0, fifth: 0);
             var guard = new CommandGuard(command, lostGraceMs);
             using var stopping = signals.Token.Register(() => guard.End(graceMs));
-            var exitCode = guard.Watch(numbers[0], lostGraceMs);
+            var exitCode = guard.Watch(pipe, lostGraceMs);
             if (jobTimeoutMs < 0) return exitCode;
             var waitMs = exitCode == ExitCode.Interrupted ? 0 : jobTimeoutMs;
             if (guard.AwaitJobs(session, waitMs, graceMs)) return exitCode;
+            var advice = signals.Token.IsCancellationRequested
+                ? ""
+                : $"; have it wait for them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)";
             terminal.Error.WriteLine(
-                $"ocf: {args[6]} left jobs that had to be ended, so their output may be incomplete"
-                + (signals.Token.IsCancellationRequested ? ""
-                    : $"; have it wait for them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)"));
+                $"ocf: {args[commandIndex]} left jobs that had to be ended, so their output may be incomplete" + advice);
             return exitCode == ExitCode.Success && jobTimeoutMs > 0 ? ExitCode.Indeterminate : exitCode;
         }
         catch (IOException fault)
@@ -114,8 +126,11 @@ internal sealed partial class CommandGuard
     {
         new Thread(() => ReadMessages(pipe, lostGraceMs)) { IsBackground = true }.Start();
         var exitCode = ExitCode.InternalError;
-        while (ChildProcess.Collect(-1) is ( > 0 and var child, var status))
+        while (true)
         {
+            // Reap any child, including adopted orphans, until none is left.
+            var (child, status) = ChildProcess.Collect(-1);
+            if (child <= 0) break;
             if (child != _command) continue;
             exitCode = ChildProcess.ExitCodeOf(status);
             lock (_lock)
@@ -156,22 +171,30 @@ internal sealed partial class CommandGuard
     private static bool HasChildren()
     {
         while (true)
-            if (Libc.Wait(process: -1, out _, Libc.WaitNoHang) is <= 0 and var result)
-                return result == 0;
+        {
+            // waitpid returns the id of a reaped child, 0 if the remaining children still run, and -1 if there are none.
+            var result = Libc.Wait(process: -1, out _, Libc.WaitNoHang);
+            if (result <= 0) return result == 0;
+        }
     }
 
     private List<int> Tree() => ProcessEntry.Below(Environment.ProcessId)
         .FindAll(each => _session is not { } session || SessionOf(each) == session);
 
+    /// <summary>Handles the messages from <c>ocf</c>, and ends the tree when the pipe is closed.</summary>
     private void ReadMessages(int pipe, int lostGraceMs)
     {
         using var orders = new AnonymousPipeClientStream(PipeDirection.In, new SafePipeHandle(pipe, ownsHandle: true));
         Span<long> order = stackalloc long[2];
         var bytes = MemoryMarshal.AsBytes(order);
         while (orders.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false) == bytes.Length)
-            if ((Order)order[0] == Order.Expire)
-                _expiry.Change(Math.Max(0, order[1] - Environment.TickCount64), Timeout.Infinite);
-            else if ((Order)order[0] == Order.End || _hasCommandEnded) End(order[1]);
+        {
+            var kind = (Order)order[0];
+            var number = order[1];
+            if (kind == Order.Expire) _expiry.Change(Math.Max(0, number - Environment.TickCount64), Timeout.Infinite);
+            else if (kind == Order.End || _hasCommandEnded) End(number);
+        }
+
         End(lostGraceMs);
     }
 

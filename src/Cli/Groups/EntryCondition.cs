@@ -33,11 +33,13 @@ internal sealed class EntryCondition
         new[] { parsed.GetValue(Revision) is not null, parsed.GetValue(Value) is not null, parsed.GetValue(Absent) }
             .Count(isGiven => isGiven);
 
+    /// <summary>Writes the entry if the given condition holds, or if none is given. Otherwise fails the command.</summary>
     public async Task WriteAsync(
         ParseResult parsed, ClusterState state, StateWrite write, TimeSpan? timeToLive, CancellationToken stop)
     {
         if (CountGiven(parsed) > 1)
             throw new CommandFailure(ExitCode.Usage, "give only one of --if-revision, --if-value and --if-absent");
+        // Revision 0 means that the entry must not exist, and null that any revision will do.
         var revision = parsed.GetValue(Absent) ? 0 : parsed.GetValue(Revision);
         if (parsed.GetValue(Value) is not { } value)
         {

@@ -87,8 +87,11 @@ internal static class EventCommand
                     Priority = parsed.GetValue(priority),
                 };
                 await foreach (var topicEvent in cluster.Topic(names[0]).ReadAsync(wanted, stop))
-                    Print(
-                        topicEvent, names.Length > 1 ? $"{topicEvent.Topic} " : "", parsed.GetValue(isLong), terminal);
+                {
+                    var topicLabel = names.Length > 1 ? $"{topicEvent.Topic} " : "";
+                    Print(topicEvent, topicLabel, parsed.GetValue(isLong), terminal);
+                }
+
                 return ExitCode.Success;
             });
         return command.With(after, cursor, subjects, priority, isLong);

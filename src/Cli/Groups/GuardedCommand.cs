@@ -25,9 +25,10 @@ internal sealed class GuardedCommand : IDisposable
         {
             (var read, _orders) = ChildProcess.OpenPipe();
             using var theirs = read;
-            // A guard that is stopped must not block the renewal of a lease.
+            // Make the pipe non-blocking, so that a suspended guard cannot block the renewal of a lease.
             _ = Libc.SetFlags(ChildProcess.NumberOf(_orders), Libc.SetStatusFlags, Libc.NonBlocking);
             var pipe = ChildProcess.NumberOf(read);
+            // The guard always expects two descriptors, so without an open connection it gets the pipe twice.
             var connection = held is { Descriptor: { IsClosed: false } open } ? ChildProcess.NumberOf(open) : pipe;
             int[] numbers = [pipe, connection, lostGraceMs, times.GraceMs, times.JobTimeoutMs ?? -1];
             var launch = Launch.Of(

@@ -27,11 +27,13 @@ internal static class HeldProgram
         Arity = ArgumentArity.OneOrMore,
     };
 
+    /// <summary>Runs a command while a lock is held.</summary>
     /// <returns>The exit code of the command.</returns>
     public static Task<int> RunAsync(
         IReadOnlyList<string> command, GuardTimes times, LockHold hold, CancellationToken stop) =>
         RunAsync(command, times, new Held($"the lock '{hold.Name}'", hold.Token, hold.Line, hold.Lost), stop);
 
+    /// <summary>Runs a command while the lead of an election is held.</summary>
     /// <param name="lease">
     /// The length of the lease, if any. It counts as lost when a tenth is left, so the grace period must be shorter
     /// than that.
@@ -43,6 +45,7 @@ internal static class HeldProgram
         return RunAsync(command, times, new Held("the lead", hold.Token, hold.Line, hold.Lost, hold, graceMs), stop);
     }
 
+    /// <summary>Runs a command while a permit or an entry is held.</summary>
     /// <param name="what">Names the permit or entry if it is lost.</param>
     public static Task<int> RunAsync(
         IReadOnlyList<string> command, GuardTimes times, string what, Hold hold, CancellationToken stop) =>
@@ -79,6 +82,10 @@ internal static class HeldProgram
             || Environment.TickCount64 >= held.Lead?.ValidUntil;
     }
 
+    /// <summary>
+    /// Runs the command under a guard, and forwards to the guard each reason to end it: a signal, the node leaving, the
+    /// loss of the hold, and the expiry of the lease.
+    /// </summary>
     private static async Task<int> GuardAsync(
         IReadOnlyList<string> command, GuardTimes times, Held held, CancellationToken leaving, CancellationToken stop)
     {
@@ -90,12 +97,13 @@ internal static class HeldProgram
         {
             wasInterrupted |= signal == PosixSignal.SIGINT;
             started?.Send(CommandGuard.Order.Interrupt, times.GraceMs);
-            return signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP
-                || ProcessEntry.Find(Environment.ProcessId) is not { IsInForeground: true };
+            if (signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP) return true;
+            return ProcessEntry.Find(Environment.ProcessId) is not { IsInForeground: true };
         });
         Libc.AdoptOrphans();
-        using var running = started = new GuardedCommand(
+        using var running = new GuardedCommand(
             command, held.Token, held.Line.Connection, times, times.KillAfterMs ?? held.GraceMs, variables: []);
+        started = running;
         using var end = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
         await using var ending = end.Token.Register(() => running.Send(CommandGuard.Order.End, times.GraceMs));
         await using var left = leaving.Register(
@@ -103,17 +111,19 @@ internal static class HeldProgram
         await using var lost = held.Lost.Register(running.Dispose);
         if (held.Lead is { ValidUntil: not null } lead)
         {
-            // The guard keeps the time too, because this process may be stopped while the command goes on.
+            // The guard tracks the expiry too, because this process may be suspended while the command runs on.
             lead.Renewed = () => running.Send(CommandGuard.Order.Expire, lead.ValidUntil.GetValueOrDefault());
             lead.Renewed();
         }
 
         var exitCode = await running.Guard.WaitAsync(CancellationToken.None);
         if (running.Guard.WasKilled) await KillOrphansAsync(running.Guard.StartedAt);
+        // A command that died of a signal has the exit code 128 plus that signal's number.
         if (wasInterrupted && exitCode == 128 + InterruptSignal) AppDomain.CurrentDomain.ProcessExit += DieOfInterrupt;
         return exitCode;
     }
 
+    /// <summary>Kills the processes that this process has adopted from a guard that was killed.</summary>
     /// <param name="since">
     /// The guard's start time. Earlier children belong to a shell that this process replaced, and are spared.
     /// </param>
@@ -136,6 +146,7 @@ internal static class HeldProgram
         _ = Libc.Signal(Environment.ProcessId, InterruptSignal);
     }
 
+    /// <summary>The lock, lead, permit or entry under which a command runs.</summary>
     private sealed record Held(
         string What, ulong Token, LockLine Line, CancellationToken Lost, Hold? Lead = null, int GraceMs = LostGraceMs);
 }

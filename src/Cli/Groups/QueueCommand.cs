@@ -89,8 +89,12 @@ internal static class QueueCommand
             var queue = cluster.Queue(parsed.GetRequiredValue(name));
             var given = parsed.GetValue(number);
             if (parsed.GetValue(failed) && given is null)
-                terminal.Output.WriteLine(await (await queue.ListAsync(stop)).ToAsyncEnumerable().CountAsync(
-                    async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop));
+            {
+                var items = await queue.ListAsync(stop);
+                var editedCount = await items.ToAsyncEnumerable().CountAsync(
+                    async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop);
+                terminal.Output.WriteLine(editedCount);
+            }
             else if (parsed.GetValue(failed) || !ulong.TryParse(given, out var one))
                 throw new CommandFailure(ExitCode.Usage, "give either a number from 'ocf queue list', or --failed");
             else if (!await EditAsync(one))
@@ -102,6 +106,7 @@ internal static class QueueCommand
         }).With(failed);
     }
 
+    /// <summary>Runs the command for one message after another, until the connection to the node is lost.</summary>
     private static async Task WorkUntilLostAsync(
         QueueWorker worker, string[] command, Terminal terminal, CancellationToken stop)
     {
@@ -116,7 +121,8 @@ internal static class QueueCommand
                 if (exitCode != 0 && !stop.IsCancellationRequested)
                     terminal.Error.WriteLine(
                         $"attempt {message.Attempt} at message {message.Number} has ended with exit code {exitCode}");
-                await (exitCode == 0 ? worker.FinishAsync(message, stop) : Task.Delay(Pause, stop));
+                if (exitCode == 0) await worker.FinishAsync(message, stop);
+                else await Task.Delay(Pause, stop);
             }
         }
         catch (OutcomeUnknownException lost)

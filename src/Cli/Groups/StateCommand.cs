@@ -46,9 +46,12 @@ internal static class StateCommand
             {
                 var state = cluster.State;
                 var below = parsed.GetRequiredValue(prefix);
-                var entries = parsed.GetValue(known) ? state.ListKnownAsync(below, stop) : state.ListAsync(below, stop);
-                foreach (var entry in await entries) terminal.Output.WriteLine(Text(entry));
-                if (below + "/" != ClusterEntry.Prefix || (await entries).Count > 0) return;
+                var entries = parsed.GetValue(known)
+                    ? await state.ListKnownAsync(below, stop)
+                    : await state.ListAsync(below, stop);
+                foreach (var entry in entries) terminal.Output.WriteLine(Text(entry));
+                var lacksOnlySlash = below + "/" == ClusterEntry.Prefix;
+                if (!lacksOnlySlash || entries.Count > 0) return;
                 // The user meant the cluster's own entries. This call fails if the user may not read them.
                 await state.ListKnownAsync(AttributeName.Prefix, stop);
                 terminal.Error.WriteLine($"the entries of the cluster itself need the prefix '{ClusterEntry.Prefix}'");
@@ -68,7 +71,7 @@ internal static class StateCommand
         {
             var name = parsed.GetRequiredValue(key);
             var text = parsed.GetRequiredValue(value);
-            // The parser takes an unknown option for the value, and the write would lose its condition.
+            // The parser would accept a mistyped --if option as the value, and the write would lose its condition.
             if (text.StartsWith("--if", StringComparison.Ordinal) && !parsed.Tokens.Any(each => each.Value == "--"))
                 throw new CommandFailure(ExitCode.Usage, $"unknown option '{text}'; as a value it follows '--'");
             StateWrite write = parsed.GetValue(type) switch
@@ -132,7 +135,9 @@ internal static class StateCommand
 
     private static async Task<int> RemoveAllAsync(Cluster cluster, string prefix, CancellationToken stop)
     {
-        if (prefix.Zip(ClusterEntry.Prefix).All(pair => pair.First == pair.Second))
+        // This is true if either prefix begins with the other.
+        var overlapsClusterEntries = prefix.Zip(ClusterEntry.Prefix).All(pair => pair.First == pair.Second);
+        if (overlapsClusterEntries)
             throw new CommandFailure(
                 ExitCode.Usage,
                 $"'{prefix}' covers the cluster's own entries in {ClusterEntry.Prefix}; use another prefix");
@@ -161,6 +166,7 @@ internal static class StateCommand
             {
                 await foreach (var update in cluster.State.WatchAsync(below, known ?? 0, goesOn, stop))
                 {
+                    // A complete snapshot after the start means that changes were missed.
                     Report(update, isGap: hasBegun && update.IsWhole, terminal);
                     hasBegun = true;
                 }
@@ -183,7 +189,10 @@ internal static class StateCommand
         terminal.Output.Flush();
     }
 
-    private static string Text(Entry entry) =>
-        entry.Key + (entry.Type == StateType.Text ? "" : $" ({entry.Type})".ToLowerInvariant())
-        + $" = {entry.Value}{(entry.Holder == "" ? "" : $" (held by a client on {entry.Holder})")}";
+    private static string Text(Entry entry)
+    {
+        var typeNote = entry.Type == StateType.Text ? "" : $" ({entry.Type})".ToLowerInvariant();
+        var holderNote = entry.Holder == "" ? "" : $" (held by a client on {entry.Holder})";
+        return entry.Key + typeNote + $" = {entry.Value}{holderNote}";
+    }
 }

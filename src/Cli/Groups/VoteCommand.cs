@@ -22,6 +22,7 @@ internal static class VoteCommand
             ClientCommand.Create("show", "Print the state value and the voters of a group", [group],
                 async (parsed, cluster, stop) =>
                 {
+                    // Join with weight 0, to see the group without affecting its votes.
                     await using var place = await cluster.JoinVotingAsync(
                         parsed.GetRequiredValue(group), text: "", weight: 0, stop);
                     terminal.Output.WriteLine($"state: {place.Joined.State}");
@@ -53,6 +54,7 @@ internal static class VoteCommand
                     Text = Path.GetFileName(words[0]),
                     Admission = parsed.GetValue(admit) is { } seconds ? new(TimeSpan.FromSeconds(seconds)) : null,
                 };
+                // Join again whenever the connection to the node is lost.
                 while (true)
                 {
                     await using var place = await cluster.JoinVotingAsync(
@@ -97,6 +99,7 @@ internal static class VoteCommand
     private static Option<int?> Number(string name, string description) =>
         new(name) { Description = description, HelpName = "NUMBER" };
 
+    /// <summary>Waits until the voters of the group have at least this total weight.</summary>
     private static async Task UntilVotersAsync(VotingGroup place, int weight, CancellationToken stop) =>
         await place.ReadAsync(stop).Prepend(place.Joined).OfType<VotersTold>()
             .FirstAsync(response => response.Voters.Sum(voter => voter.Weight) >= weight, stop);
@@ -119,6 +122,7 @@ internal static class VoteCommand
         }
     }
 
+    /// <summary>Runs the voter's command for one phase, and converts its exit code into a vote.</summary>
     private static async Task<Vote> AskAsync(string[] command, VoteAsked asked, CancellationToken stop)
     {
         using var limited = ClientCommand.Limited(asked.Proposal.Limit ?? default, stop);
@@ -126,7 +130,12 @@ internal static class VoteCommand
             command, asked.Number, held: null, limited.Token, ("OCF_PROPOSAL", asked.Proposal.Text),
             ("OCF_STATE", asked.Proposal.State ?? ""), ("OCF_PHASE", $"{asked.Phase}"),
             ("OCF_APPLICANT", asked.Applicant?.Node ?? ""));
-        return exitCode == 0 ? Vote.Approve : exitCode == Continue ? Vote.Continue : Vote.Reject;
+        return exitCode switch
+        {
+            0 => Vote.Approve,
+            Continue => Vote.Continue,
+            _ => Vote.Reject,
+        };
     }
 
     private static void Print(VoteDecided decided, Terminal terminal)

@@ -20,12 +20,14 @@ internal static class MonitorCommand
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ocf-monitor");
         if (ProgramFile.WhyNotRunnable(program) is not { } why) return [program];
-        // A NuGet package, such as the dotnet tool, does not record which of its files are executable.
+        // A NuGet package, such as the dotnet tool, does not record which of its files are executable. In that case,
+        // run the assembly with the dotnet host, which is three levels above the runtime's directory.
         return File.Exists($"{program}.dll")
             ? [Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()), $"{program}.dll"]
             : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
     }
 
+    /// <summary>Rebuilds the options that the user gave to this command, as <c>--name</c> or <c>--name=value</c>.</summary>
     private static IEnumerable<string> OptionsOf(ParseResult parsed) =>
         from given in parsed.CommandResult.Children.OfType<OptionResult>()
         where given is { Implicit: false, Option.Recursive: false }

@@ -76,12 +76,14 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
 
     public string SocketOf(string node) => Given("--socket") ?? Path.Combine(ClientFrames.SocketFolder, $"{node}.sock");
 
+    /// <summary>Returns the full paths of the key files, which the cluster file names relative to itself.</summary>
     public string[] KeysOf(ClusterFile file) =>
     [
         .. new[] { file.KeyFile, file.FormerKeyFile }.Except([""])
             .Select(key => Path.GetFullPath(key, Path.GetDirectoryName(Path.GetFullPath(Config)) ?? "/")),
     ];
 
+    /// <summary>Returns the local node's first endpoint, and warns of peers whose host names do not resolve.</summary>
     public async Task<IPEndPoint> EndPointOfAsync(ClusterConfiguration cluster, NodeId self)
     {
         var hosts = new HostNames(DataOf(cluster.Name, cluster.NameOf(self)));
@@ -168,10 +170,11 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         var paths = from name in new[] { "--data", "--socket" }
                     where Given(name) is not null
                     select $" {name} {Given(name)}";
-        terminal.Output.WriteLine(
-            Starts ? $"{node}: started"
-            : IsService ? $"Start {node} with: systemctl enable --now ocf"
-            : $"Start {node} with: ocf node run --config {Config} --node {node}{string.Concat(paths)}");
+        if (Starts) terminal.Output.WriteLine($"{node}: started");
+        else if (IsService) terminal.Output.WriteLine($"Start {node} with: systemctl enable --now ocf");
+        else
+            terminal.Output.WriteLine(
+                $"Start {node} with: ocf node run --config {Config} --node {node}{string.Concat(paths)}");
     }
 
     public static async Task ControlServiceAsync(params string[] verb)

@@ -19,6 +19,8 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     private const int MaxConnections = 128;
 
     private readonly ConcurrentDictionary<string, JoinToken> _unspent = new();
+
+    /// <summary>The result for each node that has spent its token: its failure, or null if it has joined.</summary>
     private readonly ConcurrentDictionary<string, CommandFailure?> _outcomes = new();
 
     /// <summary>Adds the invited node to the cluster once it runs; null if the cluster has it already.</summary>
@@ -47,9 +49,22 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
         var connections = new List<Task>();
         try
         {
-            for (; ; connections.RemoveAll(each => each.IsCompletedSuccessfully))
-                if (connections.Count == MaxConnections) await await Task.WhenAny(connections);
-                else connections.Add(ServeOneAsync(await listener.AcceptSocketAsync(end.Token)));
+            // The loop ends by cancellation: at the timeout, or when every node has an outcome.
+            while (true)
+            {
+                if (connections.Count == MaxConnections)
+                {
+                    var finished = await Task.WhenAny(connections);
+                    await finished;
+                }
+                else
+                {
+                    var accepted = await listener.AcceptSocketAsync(end.Token);
+                    connections.Add(ServeOneAsync(accepted));
+                }
+
+                connections.RemoveAll(each => each.IsCompletedSuccessfully);
+            }
         }
         catch (OperationCanceledException)
         {
@@ -57,7 +72,8 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
         }
 
         if (_outcomes.Values.OfType<CommandFailure>().FirstOrDefault() is { } failure) throw failure;
-        if (string.Join(' ', nodes.Except(_outcomes.Keys)) is not "" and var missing)
+        var missing = string.Join(' ', nodes.Except(_outcomes.Keys));
+        if (missing != "")
             throw new CommandFailure(
                 ExitCode.Timeout, $"not joined in time: {missing}; 'ocf cluster invite' makes new tokens");
 
@@ -82,7 +98,9 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
         try
         {
             using var channel = new JoinChannel(socket, stop);
-            if ((node = await OfferAsync(channel, await channel.AcceptAsync(certificate))) is null)
+            var secret = await channel.AcceptAsync(certificate);
+            node = await OfferAsync(channel, secret);
+            if (node is null)
             {
                 terminal.Error.WriteLine($"warning: {peer} has presented a wrong or spent token");
                 await channel.RefuseAsync("the token is wrong or spent; 'ocf cluster invite' makes a new one");
@@ -91,7 +109,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
 
             terminal.Output.WriteLine($"{node}: sending the cluster file and the key to {peer}");
             foreach (var file in files) await channel.SendAsync(file);
-            await channel.ReceiveAsync();
+            await channel.ReceiveAsync(); // The node reports that it is ready.
             await FinishAsync(channel, node);
         }
         catch (Exception fault) when (
@@ -105,6 +123,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
         }
     }
 
+    /// <summary>Sends the offer for the token with this secret, and spends the token if the peer accepts.</summary>
     /// <returns>The node whose token is now spent, or null if the secret matches no unspent token.</returns>
     private async Task<string?> OfferAsync(JoinChannel channel, byte[] secret)
     {
@@ -112,10 +131,11 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
         if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Key) is not { } invited) return null;
         var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null, ClusterId);
         await channel.SendAsync(offer.ToFrame());
-        await channel.ReceiveAsync();
+        await channel.ReceiveAsync(); // The peer accepts the offer.
         return _unspent.TryRemove(node) ? node.Key : null;
     }
 
+    /// <summary>Adds the node to the cluster if it is new, and sends it a confirmation or the failure.</summary>
     private async Task FinishAsync(JoinChannel channel, string node)
     {
         try

@@ -37,6 +37,8 @@ internal static class InviteCommand
             var text = here.Read();
             var now = ConfigurationApplier.Read(text, here.Config).Cluster;
             var self = here.SelfIn(now);
+
+            // For a new node, prepare the file that includes it, and the request that adds it once it has joined.
             var admit = default(Func<Task>);
             if (NewAmong(nodes, parsed.GetValue(zone) ?? "", now) is { } added)
             {
@@ -44,13 +46,15 @@ internal static class InviteCommand
                 var isForced = parsed.GetValue(force);
                 await RunAsync(socket, async cluster =>
                 {
-                    var edit = new AddNode(added, parsed.GetValue(number) ?? await NextNumberAsync(cluster, now));
+                    var nodeNumber = parsed.GetValue(number) ?? await NextNumberAsync(cluster, now);
+                    var edit = new AddNode(added, nodeNumber);
                     text = EditCommand.Change(edit, (await cluster.ReadAsync()).File);
-                    var key = ReadChecked(text, added.Name, now, new(cluster, terminal, new())).KeyFile;
+                    var applier = new ConfigurationApplier(cluster, terminal, new());
+                    var key = ReadChecked(text, added.Name, now, applier).KeyFile;
                     var goal = new ProcedureGoal(
                         ProcedureKind.AddNode, NodeContact.Of(new NodeId((byte)edit.Number), added), added.Zone, key);
 
-                    // No key is handed out for a change that would be refused.
+                    // Do a dry run first, so that the key is not handed out for a change that would be refused.
                     await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);
                     admit = () => RunAsync(socket, async later =>
                     {
@@ -80,7 +84,10 @@ internal static class InviteCommand
         });
     }
 
-    /// <summary>The new node is added by a procedure, so the applier's check of a change is called here.</summary>
+    /// <summary>
+    /// Parses the cluster file that includes the new node, and reports the errors that it introduces. The node is added
+    /// by a procedure and not through the applier, so the applier's check has to be called explicitly.
+    /// </summary>
     private static ClusterFile ReadChecked(
         byte[] text, string node, ClusterConfiguration now, ConfigurationApplier applier)
     {
@@ -89,7 +96,10 @@ internal static class InviteCommand
         return next;
     }
 
-    /// <summary>With <c>--may-exist</c>, those that are no members yet.</summary>
+    /// <summary>
+    /// With <c>--may-exist</c>, returns the nodes that are not members yet. Otherwise returns all nodes, and warns of
+    /// each member.
+    /// </summary>
     private static NodeConfiguration[] ToInvite(
         NodeConfiguration[] nodes, ClusterStatus? status, ParseResult parsed, Terminal terminal)
     {
@@ -100,6 +110,10 @@ internal static class InviteCommand
         return nodes;
     }
 
+    /// <summary>
+    /// Returns the node that is not configured yet, or null if all are. Throws if a new node is not named alone, or if
+    /// the zone or address given for a configured node contradicts the configuration.
+    /// </summary>
     private static NodeConfiguration? NewAmong(NodeConfiguration[] nodes, string zone, ClusterConfiguration cluster)
     {
         foreach (var node in nodes)
@@ -110,8 +124,9 @@ internal static class InviteCommand
             if (zone != "" && zone != known.Zone)
                 throw new CommandFailure(
                     ExitCode.Exists, $"'{node.Name}' is configured already; change its zone with 'ocf config apply'");
-            if (node.Address != node.Name
-                && (node.Port != known.Port || !node.Addresses.SequenceEqual(known.Addresses)))
+            // A node that was given by name alone has its name as its address.
+            var hasExplicitAddress = node.Address != node.Name;
+            if (hasExplicitAddress && (node.Port != known.Port || !node.Addresses.SequenceEqual(known.Addresses)))
                 throw new CommandFailure(
                     ExitCode.Exists,
                     $"'{node.Name}' is configured at {known.Address}, port {known.Port}; give only its name, or change "

@@ -19,6 +19,7 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
 
     private readonly SslStream _stream = new(new NetworkStream(socket, ownsSocket: true));
 
+    /// <summary>Performs the TLS handshake as the inviter.</summary>
     /// <returns>The secret that the peer presents.</returns>
     public async Task<byte[]> AcceptAsync(X509Certificate2 certificate)
     {
@@ -64,6 +65,8 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
     /// </summary>
     public Task RefuseAsync(string why) => WriteAsync(-Encoding.UTF8.GetByteCount(why), Encoding.UTF8.GetBytes(why));
 
+    /// <summary>Returns the content of the next frame.</summary>
+    /// <exception cref="CommandFailure">The frame is a refusal.</exception>
     public async Task<byte[]> ReceiveAsync()
     {
         var header = new byte[sizeof(int)];
@@ -86,7 +89,7 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
 }
 
 /// <summary>The inviter's offer, which the joining machine checks before it spends its token.</summary>
-/// <param name="IsNew">The cluster adds the node once it runs.</param>
+/// <param name="IsNew">Whether the node is not configured yet, so that the cluster adds it once it runs.</param>
 /// <param name="Id">
 /// The cluster's id. Zero before the cluster is founded, or if the inviter runs an earlier release.
 /// </param>

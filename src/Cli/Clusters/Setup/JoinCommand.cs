@@ -49,7 +49,7 @@ internal static class JoinCommand
     {
         var offer = JoinOffer.Parse(await channel.ReceiveAsync());
         await here.CheckVacantAsync(offer.Cluster, offer.Node, offer.Address);
-        await channel.SendAsync([]);
+        await channel.SendAsync([]); // Accept the offer, which spends the token.
         var text = await channel.ReceiveAsync();
         var keys = new List<(string, byte[])>();
         foreach (var path in here.KeysOf(ConfigurationApplier.Read(text, "the received configuration")))
@@ -62,6 +62,7 @@ internal static class JoinCommand
             await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
         try
         {
+            // Report that this node is ready, and wait for the inviter's confirmation.
             await channel.SendAsync([]);
             await channel.ReceiveAsync();
         }

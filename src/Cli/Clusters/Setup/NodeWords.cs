@@ -23,10 +23,13 @@ internal static class NodeWords
         {
             if (word.StartsWith('-')) throw new CommandFailure(ExitCode.Usage, $"there is no option '{word}'");
             var parts = word.Split('=', 2);
-            if (!word.StartsWith(PcsAddress, StringComparison.Ordinal) || nodes.Count == 0) nodes.Add((parts[0], []));
+            // An "addr=" word belongs to the preceding node. Any other word begins a new node.
+            var beginsNode = !word.StartsWith(PcsAddress, StringComparison.Ordinal) || nodes.Count == 0;
+            if (beginsNode) nodes.Add((parts[0], []));
             if (parts is [_, var addresses]) nodes[^1].Addresses.AddRange(addresses.Split(','));
         }
 
+        // A node without an address is reached by its name.
         return [.. nodes.Select(node =>
             NodeOf(node.Name, [.. node.Addresses.DefaultIfEmpty(node.Name).Select(Split)]))];
     }
@@ -37,19 +40,22 @@ internal static class NodeWords
     public static (string Host, int? Port) Split(string text)
     {
         var colon = text.LastIndexOf(':');
-        if (colon <= 0 || (text.IndexOf(':') != colon && text[colon - 1] != ']')) return (text.Trim('[', ']'), null);
+        // Several colons mean an IPv6 address, which has a port only if the last colon follows the closing bracket.
+        var hasPort = colon > 0 && (text.IndexOf(':') == colon || text[colon - 1] == ']');
+        if (!hasPort) return (text.Trim('[', ']'), null);
         return ushort.TryParse(text[(colon + 1)..], out var port) && port > 0
             ? (text[..colon].Trim('[', ']'), port)
             : throw new CommandFailure(ExitCode.Usage, $"'{text}' needs a port from 1 to 65535 after the colon");
     }
 
-    private static NodeConfiguration NodeOf(string name, (string Host, int? Port)[] addresses) =>
-        addresses.Select(each => each.Port).OfType<int>().Distinct().DefaultIfEmpty(NodeConfiguration.DefaultPort)
-            .ToList() is [var port]
-            ? new(
-                name,
-                Votes: 1,
-                addresses[0].Host,
-                port) { FurtherAddresses = [.. addresses[1..].Select(each => each.Host)] }
-            : throw new CommandFailure(ExitCode.Usage, $"'{name}' needs the same port in all networks");
+    private static NodeConfiguration NodeOf(string name, (string Host, int? Port)[] addresses)
+    {
+        var ports = addresses.Select(each => each.Port).OfType<int>().Distinct().ToList();
+        if (ports.Count > 1) throw new CommandFailure(ExitCode.Usage, $"'{name}' needs the same port in all networks");
+        var port = ports.Count == 1 ? ports[0] : NodeConfiguration.DefaultPort;
+        return new(name, Votes: 1, addresses[0].Host, port)
+        {
+            FurtherAddresses = [.. addresses[1..].Select(each => each.Host)],
+        };
+    }
 }
