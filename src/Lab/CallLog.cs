@@ -23,6 +23,7 @@ internal sealed class CallLog(LabCluster lab)
 
     private double Now => lab.Loop.Age.TotalSeconds;
 
+    /// <summary>Reads the new lines of the log, and updates <see cref="Calls"/> and <see cref="IsBusy"/>.</summary>
     public void Check()
     {
         // Look for vanished processes before reading the log, so that an agent that has just ended is not mistaken for
@@ -33,6 +34,7 @@ internal sealed class CallLog(LabCluster lab)
         {
             if (line.Split(' ') is not [var name, var resource, var action, var process, var outcome]) continue;
             var key = (Node: lab.Nodes.First(each => each.Name == name), process);
+            // A call logs one line when it begins and one when it ends. Only the second ends with a number.
             if (int.TryParse(outcome, CultureInfo.InvariantCulture, out var code))
             {
                 End(key, code);
@@ -41,21 +43,24 @@ internal sealed class CallLog(LabCluster lab)
 
             var repeats = action == "monitor" && _last.GetValueOrDefault((name, resource))?.Action == action;
             var environment = TakeEnvironment(key.Node.Inside($"/run/call.{process}"), isWanted: !repeats);
-            _calls.Add(_open[key] = new RecordedCall(name, resource, action, Now, environment));
+            var started = new RecordedCall(name, resource, action, Now, environment);
+            _open[key] = started;
+            _calls.Add(started);
         }
 
         foreach (var key in gone) End(key, code: null);
         IsBusy |= _open.Values.Any(call => call.Action != "monitor" || Now - call.Begin > DefaultMonitorSeconds);
     }
 
+    /// <summary>Ends an open call. <paramref name="code"/> is null if its process vanished without a result.</summary>
     private void End((LabNode, string) key, int? code)
     {
         if (!_open.Remove(key, out var call)) return;
         call.End = Now;
         call.ExitCode = code;
-        IsBusy |= call.Action != "monitor"
-            || (_last.GetValueOrDefault((call.Node, call.Resource)) is { Action: "monitor" } last
-                && last.ExitCode != code);
+        var previous = _last.GetValueOrDefault((call.Node, call.Resource));
+        var hasNewResult = previous is { Action: "monitor" } && previous.ExitCode != code;
+        IsBusy |= call.Action != "monitor" || hasNewResult;
         _last[(call.Node, call.Resource)] = call;
     }
 

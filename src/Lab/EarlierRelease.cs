@@ -10,6 +10,7 @@ namespace Ocf.Lab;
 /// </summary>
 public sealed class EarlierRelease(string commit)
 {
+    // In both scripts, $1 is the repository, $2 the release's folder, $3 the commit and $4 the project.
     private const string Find = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
 
     // Skip the analyzers: they would double the build time, and this commit has already passed them. The compiler
@@ -54,8 +55,11 @@ public sealed class EarlierRelease(string commit)
     public static EarlierRelease Of(int level) => new(Commits[level - 1]);
 
     /// <summary>The release with which the nodes of a scenario begin; null if they begin with this program.</summary>
-    public static EarlierRelease? Of(Scenario scenario) =>
-        Upgrade.LevelsOf(scenario).Oldest is < ProtocolLevel.Newest and var level ? Of(level) : null;
+    public static EarlierRelease? Of(Scenario scenario)
+    {
+        var oldestLevel = Upgrade.LevelsOf(scenario).Oldest;
+        return oldestLevel < ProtocolLevel.Newest ? Of(oldestLevel) : null;
+    }
 
     /// <summary>
     /// Returns whether the commit is in the repository's history, or has already been extracted from it.
@@ -75,7 +79,7 @@ public sealed class EarlierRelease(string commit)
             : $"an upgrade begins with release {Name}, which cannot be built in {Folder}";
     }
 
-    /// <param name="script">A shell script, whose arguments are the repository, folder, commit and project.</param>
+    /// <summary>Runs one of this class's shell scripts, and returns its exit code.</summary>
     private async Task<int> RunAsync(string script, string project)
     {
         using var shell = Process.Start("/bin/sh", ["-c", script, "sh", Repository, Folder, commit, project]);

@@ -89,6 +89,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         File.Delete(lab[node].Inside(lab.StateFileOf(resource)));
     }
 
+    /// <summary>Acts on a resource behind the cluster's back, by editing the state files of its agent.</summary>
     public void ByHand(NodeId node, int resource, HandAction action)
     {
         if (!lab[node].HasPower) return;
@@ -96,14 +97,18 @@ internal sealed class LabActs(LabCluster lab) : IActs
         var file = lab.StateFileOf(resource);
         var active = lab.Truth.ActiveOn(resource);
         foreach (var each in active)
-            if (each == node ? action == HandAction.Stop : action == HandAction.Move)
-            {
-                File.Delete(lab[each].Inside(file));
-                lab.Truth.Resource(resource).Stopped(each, lab.Truth.Now);
-            }
+        {
+            // A stop ends the instance on this node, and a move ends those on all others.
+            var mustStop = each == node ? action == HandAction.Stop : action == HandAction.Move;
+            if (!mustStop) continue;
+            File.Delete(lab[each].Inside(file));
+            lab.Truth.Resource(resource).Stopped(each, lab.Truth.Now);
+        }
 
+        if (action == HandAction.Stop) return;
+        // Only an active instance can change its role, and only an inactive one can be started.
         var changesRole = action is HandAction.Promote or HandAction.Demote;
-        if (action != HandAction.Stop && active.Contains(node) == changesRole)
+        if (active.Contains(node) == changesRole)
             LabAgents.SetRole(lab[node].Inside(file), isPromoted: action == HandAction.Promote);
     }
 
@@ -117,6 +122,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
     {
+        // First tell the checkers about the requests that change what they expect: a reported failure of a resource,
+        // and an operator's confirmation that a node is off.
         if (request is ReportHealth { Health: >= ResourceHealth.Failed } report)
             lab.Truth.MarkBroken(lab.Cluster.FindResource(report.Resource));
         if (request is FenceNode { IsOff: true, Life: not null } word
@@ -126,6 +133,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         else new LabCall(then).Ask(lab.Clients, node, request);
     }
 
+    /// <summary>Returns a number that changes both when the node's daemon starts and when it ends.</summary>
     public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].Daemon == 0 ? 1 : 0);
 
     public bool IsHealthy(NodeId node) => lab[node].Daemon != 0 && !lab[node].IsPaused;

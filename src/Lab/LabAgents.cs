@@ -10,9 +10,9 @@ namespace Ocf.Lab;
 
 /// <summary>
 /// Installs the agents of a lab. The resource agents are Debian's unmodified <c>Dummy</c> and <c>Stateful</c>, which
-/// keep a state file on the node where they run. Each is wrapped by a shell script, called the witness here, which
-/// appends every action and its result to a log that all nodes share, and injects the failures that a scenario asks
-/// for. In a comparison of stacks the wrapper runs <c>recorder.sh</c> instead.
+/// keep a state file on the node where they run. Each is wrapped by a shell script that appends every action and its
+/// result to <see cref="WitnessLog"/>, which all nodes share, and injects the failures that a scenario asks for. In a
+/// comparison of stacks the wrapper runs <c>recorder.sh</c> instead.
 /// </summary>
 internal sealed class LabAgents
 {
@@ -42,6 +42,7 @@ internal sealed class LabAgents
                 Path.Combine(agents, agent), Witness($"serve() {{ OCF_ROOT=/usr/lib/ocf {real}/{agent} $action; }}"));
         LabScripts.Install(
             Path.Combine(agents, Recorder), Witness($"calls={CallLog}\n{LabScripts.Embedded("recorder.sh")}"));
+        // A scenario can replace the agent of a resource, so each also exists under a second name.
         foreach (var agent in Directory.GetFiles(agents)) File.Copy(agent, agent + Aliases.Replaced);
         LabScripts.Install(Path.Combine(FenceFolder, "fence_ocf_lab"), LabScripts.Embedded("fence_ocf_lab.pl"));
         File.WriteAllText(WitnessLog, "");
@@ -54,15 +55,20 @@ internal sealed class LabAgents
 
     public string SwitchSocket => Path.Combine(_folder, "switch.sock");
 
+    /// <summary>The log of agent actions on all nodes. It has nothing to do with a quorum witness.</summary>
     public string WitnessLog => Path.Combine(_folder, "witness");
 
     public string CallLog => Path.Combine(_folder, "calls");
 
+    /// <summary>The folder of injected faults. Each is a file that the wrapper script looks for.</summary>
     private string Faults => Path.Combine(_folder, "faults");
 
-    /// <summary>The agent that runs for a resource.</summary>
-    public static string RealOf(Resource resource, bool records = false) =>
-        Provider + (records ? Recorder : resource.IsPromotable ? WithRoles : WithoutRoles);
+    /// <summary>Returns the name of the agent that runs for a resource in the lab.</summary>
+    public static string RealOf(Resource resource, bool records = false)
+    {
+        if (records) return Provider + Recorder;
+        return Provider + (resource.IsPromotable ? WithRoles : WithoutRoles);
+    }
 
     /// <summary>Whether an instance is promoted, by its state file inside the machine.</summary>
     public static bool IsPromoted(string stateFile)
@@ -152,8 +158,8 @@ internal sealed class LabAgents
         {
             var subject = $"{_lab.Cluster.NameOf(node)}.{_lab.Cluster.Resources[fault.Resource].Id}";
             var path = Path.Combine(Faults, $"{subject}.{action}.{kind}{_tokens++}");
-            var seconds = _lab.RandomSource.DrawTime(
-                fault.Takes).TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
+            var duration = _lab.RandomSource.DrawTime(fault.Takes);
+            var seconds = duration.TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
             File.WriteAllText(path, $"{how} {fault.ExitCode} {seconds}\n");
             files.Add(path);
         }
@@ -161,6 +167,7 @@ internal sealed class LabAgents
         return () => files.ForEach(File.Delete);
     }
 
+    /// <summary>Returns the wrapper script for an agent.</summary>
     /// <param name="agent">Shell code that defines <c>serve</c>, which carries out the action.</param>
     private string Witness(string agent) => $"""
         #!/bin/sh

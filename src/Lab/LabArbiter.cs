@@ -57,8 +57,12 @@ internal sealed class LabArbiter
             $"echo $$ > {pidFile}; exec {LabProgram.Ours.ForShell} arbiter run --data {_folder} "
             + $"--address {Address.Host} --port {Address.Port} 2>> {_folder}/log",
             _ => ended.SetResult());
-        while ((_process = LabNode.ReadPidFile(pidFile)) == 0)
-            if (_ended.Wait(1))
-                throw new IOException("the arbiter does not start");
+        // Poll every millisecond until the shell has written its process id.
+        while (true)
+        {
+            _process = LabNode.ReadPidFile(pidFile);
+            if (_process != 0) return;
+            if (_ended.Wait(1)) throw new IOException("the arbiter does not start");
+        }
     }
 }

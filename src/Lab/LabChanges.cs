@@ -17,10 +17,15 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
+    /// <summary>The newest change that waits to be applied.</summary>
     private Wish? _wanted;
+
     private bool _runs;
+
+    /// <summary>The index of the group that the last applied change removed, if any.</summary>
     private int? _removed;
 
+    /// <summary>Whether a change is waiting or being applied.</summary>
     public bool IsBusy { get; private set; }
 
     /// <summary>Why a change was given up; null if none was.</summary>
@@ -37,8 +42,11 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     /// <summary>Kills the running <c>ocf config apply</c>.</summary>
     /// <returns>False if none is running.</returns>
-    public bool Kill() => _runs && File.Exists(PidFile) && int.TryParse(File.ReadAllText(PidFile), out var process)
-        && Libc.Signal(process, Libc.Kill) == 0;
+    public bool Kill()
+    {
+        if (!_runs || !File.Exists(PidFile)) return false;
+        return int.TryParse(File.ReadAllText(PidFile), out var process) && Libc.Signal(process, Libc.Kill) == 0;
+    }
 
     /// <summary>
     /// Returns a comment that pads the file of a long change. It is random, so that compression does not remove it.
@@ -80,8 +88,9 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
             return;
         }
 
-        if (result.Output.Contains(" is in force\n", StringComparison.Ordinal)
-            || result is { End: ChildEnd.Exited, Code: 0 })
+        var isApplied = result.Output.Contains(" is in force\n", StringComparison.Ordinal)
+            || result is { End: ChildEnd.Exited, Code: 0 };
+        if (isApplied)
         {
             JudgeBy(intent);
             lab.Report(node: null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
@@ -93,14 +102,15 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
         lab.Report(node: null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
+        // Retry, unless a newer change is waiting by now.
         if (intent.Attempts + 1 < MaxAttempts) _wanted ??= intent with { Attempts = intent.Attempts + 1 };
         else Failure = $"a change of the configuration was not applied: {why}";
         lab.Loop.After(RetryDelay, StartNextChange);
     }
 
     /// <summary>
-    /// Makes the checkers judge by the applied change. <c>LabTruth</c> keeps the scenario's indexes, so a removed group
-    /// counts as disabled.
+    /// Updates what the checkers expect after a change was applied. <c>LabTruth</c> keeps the scenario's indexes, so a
+    /// removed group counts as disabled, and as enabled again when a later change brings it back.
     /// </summary>
     private void JudgeBy(Wish intent)
     {

@@ -13,6 +13,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
     private readonly List<LabLink> _links = [];
     private ulong _sessions;
 
+    /// <summary>The clients' requests and answers, as events for the record of the run.</summary>
     public List<RaisedEvent> Talk { get; } = [];
 
     public SortedDictionary<string, List<EntryHolder>> Holders { get; } = new(StringComparer.Ordinal);
@@ -47,7 +48,9 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public List<EntryHolder> HoldersOf(string key)
     {
-        if (!Holders.TryGetValue(key, out var holders)) Holders.Add(key, holders = []);
+        if (Holders.TryGetValue(key, out var holders)) return holders;
+        holders = [];
+        Holders.Add(key, holders);
         return holders;
     }
 
@@ -66,6 +69,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
     public bool Check()
     {
         var rounds = 0;
+        // Count() polls every link, where Any() would stop early. Poll a copy, because a client may connect meanwhile.
         while (_links.ToArray().Count(link => link.Check()) > 0) rounds++;
         _links.RemoveAll(link => link.IsClosed);
         return rounds > 0;

@@ -118,13 +118,14 @@ internal sealed class LabCluster : IDisposable
 
     public LabNode this[NodeId node] => Nodes[node.Index];
 
-    /// <param name="node">The node that it is about; null for the cluster.</param>
+    /// <summary>Reports an event of the run, about a node or, if that is null, about the cluster.</summary>
     public void Report(NodeId? node, Happening what)
     {
         Rest.Disturb();
         _report(node, what);
     }
 
+    /// <summary>Returns the configuration that the nodes get for a change, with the lab's addresses and agents.</summary>
     public ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change)
     {
         var deployed = LabClusterFile.Deploy(edited, change, Records);
@@ -158,6 +159,7 @@ internal sealed class LabCluster : IDisposable
     {
         if (!Records && Pacemaker is null) return Truth.Check();
         Calls.Check();
+        // Use | and not ||, because every check must run.
         return (Pacemaker?.Check() ?? false) | Truth.Check() | Rest.Check();
     }
 
@@ -196,18 +198,24 @@ internal sealed class LabCluster : IDisposable
     {
         if (!node.HasPower || node.Daemon != 0) return;
         File.Delete(node.ControlSocket);
-        if (Pacemaker is not null) Pacemaker.Start(node);
+        if (Pacemaker is not null)
+        {
+            Pacemaker.Start(node);
+        }
         else
-            node.StartDaemon(node.Installed.NodeCommand(
-                $"node run --config {FileOf(node)} --node {node.Name} " +
+        {
+            var arguments = $"node run --config {FileOf(node)} --node {node.Name} " +
                 $"--data {node.Disk} --socket {node.ControlSocket} " +
-                $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}"));
+                $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}";
+            node.StartDaemon(node.Installed.NodeCommand(arguments));
+        }
+
         Truth.MarkHealthy(node.Id);
         Report(node.Id, new DaemonChanged(IsRunning: true, $"starts its cluster process{node.Runs.Remark}"));
         if (Pacemaker is null) _ = WatchAsync(node, node.Incarnation);
     }
 
-    /// <summary>A node rewrites its cluster file when it applies a change, so each has its own.</summary>
+    /// <summary>Returns a node's cluster file. Each has its own, because a node rewrites it after a change.</summary>
     public string FileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
 
     private void OnCablesChanged()
@@ -225,6 +233,7 @@ internal sealed class LabCluster : IDisposable
     {
         if (!node.HasPower || node.Daemon != 0) return;
         Truth.DaemonEnded(node.Id);
+        // A negative code means that the daemon did not exit by itself.
         if (node.LastExitCode < 0) return;
         var why = $"has its cluster process end with exit code {node.LastExitCode}";
         Report(node.Id, new DaemonChanged(IsRunning: false, why));
@@ -237,7 +246,7 @@ internal sealed class LabCluster : IDisposable
     {
         try
         {
-            while (node.Incarnation == incarnation && node.Daemon != 0)
+            while (IsSameIncarnation())
             {
                 using var client = await ControlClient.ConnectAsync(node.ControlSocket, _ending.Token)
                     .ConfigureAwait(false);
@@ -250,15 +259,17 @@ internal sealed class LabCluster : IDisposable
                 await foreach (var status in client.WatchAsync(_ending.Token).ConfigureAwait(false))
                     Loop.Post(() =>
                     {
-                        if (node.Incarnation == incarnation && node.Daemon != 0) Truth.RecordReport(node.Id, status);
+                        if (IsSameIncarnation()) Truth.RecordReport(node.Id, status);
                     });
             }
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
             // The connection has ended. Reconnect, unless the node or the lab has ended too.
-            if (!_ending.IsCancellationRequested && node.Incarnation == incarnation && node.Daemon != 0)
+            if (!_ending.IsCancellationRequested && IsSameIncarnation())
                 await WatchAsync(node, incarnation).ConfigureAwait(false);
         }
+
+        bool IsSameIncarnation() => node.Incarnation == incarnation && node.Daemon != 0;
     }
 }

@@ -58,9 +58,10 @@ internal static class LabClusterFile
         if (resource.Parameters.Any(LabAgents.IsReloadable))
             yield return new("reloadable", string.Concat(resource.Parameters.Where(LabAgents.IsReloadable)));
         if (!resource.IsPromotable) yield break;
+        // Without a configured score, earlier nodes get higher scores.
         var same = resource.Parameters.FirstOrDefault(each => each.Key == "promotion_score").Value;
-        yield return new("scores", string.Concat(
-            cluster.Names.Select((node, i) => $",{node}:{same ?? $"{1000 * (cluster.Nodes.Count - i)}"}")));
+        string ScoreOf(int index) => same ?? $"{1000 * (cluster.Nodes.Count - index)}";
+        yield return new("scores", string.Concat(cluster.Names.Select((node, i) => $",{node}:{ScoreOf(i)}")));
     }
 
     /// <summary>
@@ -77,15 +78,15 @@ internal static class LabClusterFile
     private static ResourceGroup Real(ResourceGroup group, string suffix) =>
         group with { Members = [.. group.Members.Select(member => Real(member, suffix))] };
 
-    private static Resource Real(Resource resource, string suffix) => resource with
+    private static Resource Real(Resource resource, string suffix)
     {
-        Agent = LabAgents.RealOf(resource),
-        Process = ProcessOptions.None,
-        Parameters =
-        [
-            KeyValuePair.Create("state", LabAgents.StateFile(
-                suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] },
-                records: false)),
-        ],
-    };
+        // The suffix gives each instance of a unique clone its own state file.
+        var stateOwner = suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] };
+        return resource with
+        {
+            Agent = LabAgents.RealOf(resource),
+            Process = ProcessOptions.None,
+            Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(stateOwner, records: false))],
+        };
+    }
 }

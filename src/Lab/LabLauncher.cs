@@ -49,6 +49,7 @@ public static class LabLauncher
         var ended = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         var thread = new Thread(() =>
         {
+            // A negative result is an errno.
             process = Spawn.Detached(Spec(command), descriptors: [0, 1, 2]);
             ended.SetResult(process < 0 ? process : WaitFor(process));
         });
@@ -81,7 +82,9 @@ public static class LabLauncher
     private static int WaitFor(int process)
     {
         var status = ChildProcess.Collect(process).Status;
+        // Decode the wait status: the low seven bits are the fatal signal, if any, and the next byte the exit code.
         const int interrupted = 130;
-        return (status & 0x7f) != 0 ? interrupted : status >> 8 & 0xff;
+        var wasKilled = (status & 0x7f) != 0;
+        return wasKilled ? interrupted : (status >> 8) & 0xff;
     }
 }

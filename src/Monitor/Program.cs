@@ -38,6 +38,7 @@ internal static class Program
     {
         var settings = HttpSettings.From(parsed);
         var routes = new Routes();
+        // The first task only waits, which keeps the process running until it is signalled.
         List<Func<CancellationToken, Task>> work = [stop => Task.Delay(Timeout.Infinite, stop)];
         MonitorServices.Add(parsed, routes, work, Console.Error);
         if (!await ListenerArguments.WaitForAddressAsync(settings.Listen, Console.Error, signalled)) return;

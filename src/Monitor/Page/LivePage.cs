@@ -5,7 +5,7 @@ using Ocf.Resources;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Serves the live page (paper 4.6). It is rendered here; the script only fetches it again and merges the differences.
+/// Serves the live status page. The server renders it; the script only fetches it again and merges the differences.
 /// </summary>
 internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
 {
@@ -33,6 +33,7 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
 
     private readonly HistoryRecorder _recorder = new(observer, time);
 
+    /// <summary>Registers the routes of the page and its assets, and the loops that record its history.</summary>
     public void AddTo(Routes routes, List<Func<CancellationToken, Task>> work)
     {
         work.Add(_recorder.FollowAsync);
@@ -57,8 +58,8 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
         }
 
         var (snapshot, history) = await _recorder.ReadAsync(aborted);
-        var opened = await Task.WhenAll(snapshot.Status.Resources.Select(each => each.Id)
-            .Intersect(asked["open"].OfType<string>()).Select(id => ExplainAsync(id, aborted)));
+        var openIds = snapshot.Status.Resources.Select(each => each.Id).Intersect(asked["open"].OfType<string>());
+        var opened = await Task.WhenAll(openIds.Select(id => ExplainAsync(id, aborted)));
         var query = new ResourceQuery(asked["filter"].ToString(), asked.ContainsKey("all"), opened.ToDictionary());
         var page = PageDocument.Render(new Assessment(snapshot), history, query, Checksum);
         context.Response.ContentType = "text/html; charset=utf-8";
@@ -66,6 +67,7 @@ internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
         await page.WriteAsync(writer, aborted);
     }
 
+    /// <summary>Returns a resource's id and the explanation of its placement, which is null after a timeout.</summary>
     private async Task<(string, IReadOnlyList<PlaceSummary>?)> ExplainAsync(string id, CancellationToken aborted)
     {
         try

@@ -11,9 +11,7 @@ internal sealed record MasterAddress(string Text, EndPoint EndPoint)
 
     public static MasterAddress Parse(string text, bool isInsecure)
     {
-        var (transport, rest) = !text.StartsWith('/') && text.Split(':', 2) is [var prefix, var suffix]
-            ? (prefix.ToLowerInvariant(), suffix)
-            : ("unix", text);
+        var (transport, rest) = SplitTransport(text);
         if (transport == "unix" && rest.Contains('/'))
         {
             return Encoding.UTF8.GetByteCount(rest) <= MaxPathBytes
@@ -30,7 +28,15 @@ internal sealed record MasterAddress(string Text, EndPoint EndPoint)
                 $"--agentx {text}: AgentX is not encrypted; use a Unix socket or loopback, or pass --insecure");
     }
 
-    /// <summary>Why a session has failed, with the remedy.</summary>
+    /// <summary>Splits "transport:address". A text without a transport is the path of a Unix socket.</summary>
+    private static (string Transport, string Address) SplitTransport(string text)
+    {
+        if (!text.StartsWith('/') && text.Split(':', 2) is [var prefix, var suffix])
+            return (prefix.ToLowerInvariant(), suffix);
+        return ("unix", text);
+    }
+
+    /// <summary>Describes why a session has failed, with the remedy.</summary>
     public string Explain(Exception error) => error switch
     {
         SocketException { SocketErrorCode: SocketError.AccessDenied } when EndPoint is UnixDomainSocketEndPoint =>

@@ -5,6 +5,9 @@ namespace Ocf.Monitor;
 /// <summary>
 /// Numbers and logs SNMP notifications, and queues them in order until the master agent has accepted them.
 /// </summary>
+/// <param name="sequence">The number of the last notification.</param>
+/// <param name="position">The feed position of the last change that was added.</param>
+/// <param name="time">The clock for notifications about the subagent itself.</param>
 internal sealed class NotificationQueue(long sequence, long position, TimeProvider time)
 {
     public const int Capacity = 1000;
@@ -49,6 +52,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
             type, new Change(Kind: default, Node: "", Subject: "", State: "", text, now, Count: count));
     }
 
+    /// <summary>Returns the oldest waiting notification, or null if none waits.</summary>
     /// <param name="grown">Completes with the next addition.</param>
     public Notification? Peek(out Task grown)
     {
@@ -79,7 +83,8 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     {
         if (_waiting.Count == Capacity)
         {
-            // The first may be in flight. The newest is never dropped, so that a later number reveals each gap.
+            // Drop the oldest bulk notification, or else the oldest that is not itself a report of drops. Skip the
+            // first, which may be in flight. The newest is never dropped, so that a later number reveals each gap.
             var victim = _waiting.FindIndex(1, each => each.Type.IsBulk);
             if (victim < 0) victim = _waiting.FindIndex(1, each => each.Type != NotificationType.Dropped);
             _waiting.RemoveAt(victim);
@@ -97,4 +102,5 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     }
 }
 
+/// <summary>The statistics of a <see cref="NotificationQueue"/>.</summary>
 internal sealed record QueueCounters(long LastSequence, int Waiting, long Sent, long Dropped);

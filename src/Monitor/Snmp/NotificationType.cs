@@ -89,5 +89,7 @@ internal sealed record NotificationType(
     /// that lead to a resource's state.
     /// </summary>
     public static NotificationType? Of(Change change) =>
-        All.FirstOrDefault(type => type.Kind == change.Kind && type.States?.Contains(change.State) != false);
+        // The first match wins, so a type for certain states must precede the general one in the list.
+        All.FirstOrDefault(
+            type => type.Kind == change.Kind && (type.States is null || type.States.Contains(change.State)));
 }

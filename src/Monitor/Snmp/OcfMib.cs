@@ -11,16 +11,19 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
     private volatile StatusDetails _identity = StatusDetails.Empty;
     private Snapshot? _snapshot;
     private MibTable[] _tables = [];
-    private long _changes, _readAt;
+
+    /// <summary>How often the hash of the tables has changed, which advances <c>ocfGeneration</c>.</summary>
+    private long _changes;
+
+    private long _readAt;
     private TimeSpan _reuse;
     private int _state;
 
     /// <summary>Returns the current variables. Must not be called concurrently.</summary>
     public async Task<IMibView> ReadAsync(CancellationToken cancellation)
     {
-        var snapshot = _snapshot is not null && time.GetElapsedTime(_readAt) < _reuse
-            ? _snapshot
-            : await RefreshAsync(cancellation);
+        var snapshot = _snapshot;
+        if (snapshot is null || time.GetElapsedTime(_readAt) >= _reuse) snapshot = await RefreshAsync(cancellation);
 
         // Start from this run's random number, so that a restart during a walk changes the generation too.
         var generation = (_run + _changes) & uint.MaxValue;
@@ -53,6 +56,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         return _identity.Node != "";
     }
 
+    /// <summary>Returns the variables that are sent with a notification: the sender, and its row of the log.</summary>
     public VarBind[] VariablesOf(Notification notification) =>
         [.. Identity().After([]), .. Notification.Table([notification]).After([])];
 
@@ -67,6 +71,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         var began = time.GetTimestamp();
         var reading = observer.GetAsync(cancellation);
         var hasWaited = !reading.IsCompleted;
+        // Clear the fields that no table shows, so that they do not cause a rebuild.
         var snapshot = (await reading) with { Age = TimeSpan.Zero, Sequence = 0 };
         if (snapshot != _snapshot) Rebuild(snapshot);
 
@@ -75,7 +80,8 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         _readAt = time.GetTimestamp();
         var cost = hasWaited ? time.GetElapsedTime(began, _readAt) : TimeSpan.Zero;
         _reuse = cost < MaxReuse ? cost : MaxReuse;
-        return _snapshot = snapshot;
+        _snapshot = snapshot;
+        return snapshot;
     }
 
     private void Rebuild(Snapshot snapshot)

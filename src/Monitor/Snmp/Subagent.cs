@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Ocf.Monitor;
 
-/// <summary>Serves OCF-MIB through snmpd, and turns changes into notifications (paper 4.6).</summary>
+/// <summary>An AgentX subagent that serves OCF-MIB through snmpd, and turns changes into notifications.</summary>
 internal sealed class Subagent
 {
     private const string Serving = "serving OCF-MIB";
@@ -64,13 +64,18 @@ internal sealed class Subagent
         return new(master, observer, parsed.GetValue(MonitorOptions.StateDirectory), TimeProvider.System, log);
     }
 
+    /// <summary>
+    /// Runs until it is stopped. It then has <see cref="StopTimeout"/> to send the queued notifications, of which the
+    /// last reports the stop.
+    /// </summary>
     public async Task RunAsync(CancellationToken stop)
     {
         _queue.Add(NotificationType.Started, "the monitor has started");
         using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
         var following = FollowAsync(stop);
         var serving = KeepServingAsync(stop, abort.Token);
-        await await Task.WhenAny(following, serving);
+        var completed = await Task.WhenAny(following, serving);
+        await completed; // Throws if that task has failed.
         _queue.Add(NotificationType.Stopped, "the monitor is stopping");
         abort.CancelAfter(StopTimeout);
         await Task.WhenAll(following, serving);
@@ -107,6 +112,7 @@ internal sealed class Subagent
         }
     }
 
+    /// <summary>Runs one session with the master agent, until the "stopped" notification or a failure.</summary>
     private async Task ServeAsync(CancellationToken stop, CancellationToken abort)
     {
         using var timeout = new CancellationTokenSource(ResponseTimeout, _time);
@@ -146,15 +152,17 @@ internal sealed class Subagent
         _cursor.Save(notification.Sequence, notification.Position);
     }
 
+    /// <summary>Waits for a new notification, and pings the master agent if none comes within the limit.</summary>
     private async Task IdleAsync(AgentXSession session, Task grown, TimeSpan limit, CancellationToken cancellation)
     {
         using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var first = await Task.WhenAny(session.Ended, grown, Task.Delay(limit, _time, timer.Token));
         await timer.CancelAsync();
-        await first;
+        await first; // Throws if the session has ended or was cancelled.
         if (first != grown) await session.PingAsync(cancellation);
     }
 
+    /// <summary>Records the state of the connection, and logs it if it has changed.</summary>
     private void Report(string state)
     {
         if (state != _reported) _log.WriteLine($"snmp: master agent at {_master.Text}: {state}");

@@ -8,6 +8,11 @@ internal sealed class Throttle(TimeProvider time)
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1) / PerSecond;
 
     private readonly long _origin = time.GetTimestamp();
+
+    /// <summary>
+    /// When the latest notification may be sent, relative to <see cref="_origin"/>. Each one moves it on by
+    /// <see cref="Interval"/>. It may lag behind the present by up to a burst, which represents the saved tokens.
+    /// </summary>
     private TimeSpan _due = TimeSpan.MinValue;
 
     public Task WaitAsync(CancellationToken cancellation)

@@ -6,7 +6,7 @@ namespace Ocf.Monitor;
 /// <param name="Since">When it was first seen running after its last downtime.</param>
 internal sealed record Sighting(Service Service, DateTimeOffset Since, DateTimeOffset At);
 
-/// <summary>Infers from a snapshot whether, when and why a service went down.</summary>
+/// <summary>Infers from a snapshot whether, when and why a service went down, for <see cref="FailoverLog"/>.</summary>
 /// <param name="wasBlind">
 /// Whether the node failed to answer, or had an outdated view, since the services were last seen.
 /// </param>
@@ -30,12 +30,14 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         var stop = Array.Find(orders, IsStop);
         if (service.Nodes.Intersect(last.Service.Nodes).Any())
         {
-            var isRestarted = service.Nodes.Length == 1 && last.Service.Nodes.Length == 1
-                && stop is not null && TimeOf(stop) > last.Since && !IsStop(orders[^1]);
+            // The service is still on a node where it ran before, so it was down only if it was restarted there.
+            var isSingleInstance = service.Nodes.Length == 1 && last.Service.Nodes.Length == 1;
+            var isRestarted = isSingleInstance && stop is not null && TimeOf(stop) > last.Since && !IsStop(orders[^1]);
             if (!isRestarted) return null;
         }
         else if (NodeHistory.LastHeard(snapshot, source) is { } heard)
         {
+            // The source node is lost, so the downtime began with its last heartbeat.
             var loss = snapshot.Status.Details.IsQuorate ? $"{source} was lost"
                 : $"{snapshot.Status.Details.Node} lost quorum and contact with {source}";
             return wasBlind ? Unobserved(last, loss) : new Downtime(service.Id, source, loss, heard, now);
@@ -43,27 +45,27 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         else if (service.Nodes is not []
             && ActionsFor(service, source, last.Since - Precision).Any(each => each.Action == "migrate_to"))
         {
-            return null;
+            return null; // A live migration causes no downtime.
         }
 
+        // If the service has not failed on the source node, this is the default value, whose FailedAt is 0.
         var failure = service.Instances.FirstOrDefault(
             each => each.Node == source && each.FailedAt >= last.At.ToUnixTimeSeconds());
         var failed = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}" : "";
         if (wasBlind) return Unobserved(last, failed);
         var isFenced = NodeHistory.WasFenced(snapshot, source, last.At.UtcTicks);
-        var began = failure.FailedAt > 0 ? DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt)
-            : stop is not null ? TimeOf(stop)
-            : service.Nodes is [] ? now : (DateTimeOffset?)null;
-        var cause = failed != "" ? failed
-            : isFenced ? $"{source} was fenced"
-            : !snapshot.Status.Details.IsQuorate ? "quorum was lost"
-            : stop is null && !snapshot.Status.HasMember(source) ? $"{source} left the cluster" : "";
+        DateTimeOffset? began = null;
+        if (failure.FailedAt > 0) began = DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt);
+        else if (stop is not null) began = TimeOf(stop);
+        else if (service.Nodes is []) began = now;
+        var cause = failed != "" ? failed : DescribeNodeCause(source, isFenced, hasStopAction: stop is not null);
         // Clamp the start, because the times of failures and actions are rounded down and come from other nodes'
         // clocks.
         var start = began > last.At ? began.Value : last.At;
         return new Downtime(service.Id, source, cause, start < now ? start : now, now) { IsUpperBound = began is null };
     }
 
+    /// <summary>Looks for the cause of a downtime that has none yet. Returns "" if it is still unknown.</summary>
     public string ReasonFor(Downtime downtime, Service service)
     {
         var source = downtime.Source;
@@ -71,10 +73,21 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
         if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latest.UtcTicks))
             return $"{source} was fenced";
         // If the downtime began unobserved, a stop need not be its cause: it may only have cleaned up afterwards.
-        return downtime.DiscoveredAt is not null ? "" : ActionsFor(service, source, downtime.From - 2 * Precision)
-            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latest)?.Reason ?? "";
+        if (downtime.DiscoveredAt is not null) return "";
+        var stop = ActionsFor(service, source, downtime.From - 2 * Precision)
+            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latest);
+        return stop?.Reason ?? "";
     }
 
+    /// <summary>Returns the membership change that explains a downtime, or "" if there is none.</summary>
+    private string DescribeNodeCause(string source, bool isFenced, bool hasStopAction)
+    {
+        if (isFenced) return $"{source} was fenced";
+        if (!snapshot.Status.Details.IsQuorate) return "quorum was lost";
+        return !hasStopAction && !snapshot.Status.HasMember(source) ? $"{source} left the cluster" : "";
+    }
+
+    /// <summary>Creates a downtime that began at an unknown time since the last sighting.</summary>
     private Downtime Unobserved(Sighting last, string cause)
     {
         var now = snapshot.TakenAt;

@@ -27,6 +27,7 @@ internal sealed class EventLog(EventRow[] rows)
 
     public IReadOnlyList<EventRow> Rows => rows;
 
+    /// <summary>Returns a new log with <paramref name="entry"/> in its first row.</summary>
     public EventLog After(FeedEntry entry)
     {
         var kept = rows.ToList();
@@ -36,6 +37,7 @@ internal sealed class EventLog(EventRow[] rows)
         var row = new EventRow(entry, entry.Sequence, IsRepeat: similar is not null, Folded: [], FoldedCount: 0);
         if (similar is { IsRepeat: true })
         {
+            // The burst has both its rows already. The new event becomes its last, and the previous last is folded.
             kept.Remove(similar);
             FeedEntry[] folded = [similar.Entry, .. similar.Folded.Take(MaxFolded - 1)];
             row = similar with { Entry = entry, Folded = folded, FoldedCount = similar.FoldedCount + 1 };

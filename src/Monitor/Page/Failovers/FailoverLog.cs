@@ -21,8 +21,18 @@ internal sealed class FailoverLog
     private static readonly TimeSpan Probation = TimeSpan.FromSeconds(10);
 
     private readonly List<(int Number, List<Downtime> Downtimes)> _failovers = [];
+
+    /// <summary>The last sighting of each running service, by service id.</summary>
     private Dictionary<string, Sighting> _running = [];
-    private bool _wasBlind, _lackedQuorum;
+
+    /// <summary>
+    /// Whether the node has failed to answer, or may have had an outdated view, since its view was last confirmed.
+    /// </summary>
+    private bool _wasBlind;
+
+    /// <summary>Whether the node has lacked quorum in or since the last snapshot that was evaluated.</summary>
+    private bool _lackedQuorum;
+
     private DateTimeOffset? _answeringSince;
     private ulong _confirmedView;
     private int _count;
@@ -37,6 +47,7 @@ internal sealed class FailoverLog
         _answeringSince = isBlind ? null : _answeringSince ?? snapshot.TakenAt;
         _lackedQuorum |= !snapshot.Status.Details.IsQuorate;
         if (isBlind || !snapshot.Status.IsComplete) return;
+        // After a gap in observation, the view is trusted once it has changed, or once enough time has passed.
         var isConfirmed = !_wasBlind || snapshot.Status.View != _confirmedView
             || (snapshot.TakenAt - _answeringSince)?.Duration() >= Probation;
         if (isConfirmed) _confirmedView = snapshot.Status.View;
@@ -47,8 +58,9 @@ internal sealed class FailoverLog
         foreach (var service in services.Values)
         {
             var last = _running.GetValueOrDefault(service.Id);
-            if (service.Nodes is [] && service.Instances.Any(each => each.State == ResourceState.Unknown)
-                && last is not null)
+            var isStateUnknown = service.Nodes is []
+                && service.Instances.Any(each => each.State == ResourceState.Unknown);
+            if (isStateUnknown && last is not null)
             {
                 running[service.Id] = last; // Keep the last sighting until the probes show the state.
                 continue;
@@ -57,13 +69,23 @@ internal sealed class FailoverLog
             var downtime = last is null ? null : evidence.Find(last, service);
             if (downtime is not null) Add(downtime);
             if (!isConfirmed && downtime is null && last is not null && service.Nodes.SequenceEqual(last.Service.Nodes))
-                running[service.Id] = last;
+                running[service.Id] = last; // An unconfirmed view does not prove that the service still runs.
             else if (service.Nodes is not [])
                 running[service.Id] = new Sighting(service, downtime is null ? last?.Since ?? now : now, now);
             else if (service.IsMigrating && last is not null)
                 running[service.Id] = last with { At = now };
         }
 
+        UpdateDowntimes(services, evidence, now);
+        _running = running;
+        _wasBlind = !isConfirmed;
+        _lackedQuorum = !snapshot.Status.Details.IsQuorate;
+        Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
+    }
+
+    /// <summary>Extends or closes the open downtimes, and fills in the causes that were unknown.</summary>
+    private void UpdateDowntimes(Dictionary<string, Service> services, DowntimeEvidence evidence, DateTimeOffset now)
+    {
         foreach (var (_, downtimes) in _failovers)
             for (var i = 0; i < downtimes.Count; i++)
             {
@@ -73,29 +95,33 @@ internal sealed class FailoverLog
                 if (downtimes[i].Cause == "" && service is not null)
                     downtimes[i] = downtimes[i] with { Cause = evidence.ReasonFor(downtimes[i], service) };
             }
-
-        _running = running;
-        _wasBlind = !isConfirmed;
-        _lackedQuorum = !snapshot.Status.Details.IsQuorate;
-        Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
     }
 
+    /// <summary>
+    /// Brings an open downtime up to date. <paramref name="service"/> is null if it was disabled or removed.
+    /// </summary>
     private Downtime Continue(Downtime downtime, Service? service, DateTimeOffset now)
     {
         var awaited = service is { NeedsPrimary: true } ? ResourceState.Promoting : ResourceState.Starting;
         var starting = service?.Instances.FirstOrDefault(each => each.State == awaited).Node;
         var target = service is null ? "" : service.Nodes.FirstOrDefault() ?? starting ?? downtime.Target;
+        var isActiveOnTarget = service is not null
+            && service.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped);
+        var knownStartingAt = target == downtime.Target ? downtime.StartingAt : null;
         return downtime with
         {
             Until = now > downtime.Until ? now : downtime.Until, // The clock may have been set back.
             IsOpen = service is { Nodes: [] },
             IsUpperBound = downtime.IsUpperBound || _wasBlind || _lackedQuorum,
             Target = target,
-            StartingAt = service?.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped)
-                != true ? null : (target == downtime.Target ? downtime.StartingAt : null) ?? now,
+            StartingAt = isActiveOnTarget ? knownStartingAt ?? now : null,
         };
     }
 
+    /// <summary>
+    /// Adds a downtime to the latest failover if it overlaps that one and is of another service. Otherwise it begins a
+    /// new failover.
+    /// </summary>
     private void Add(Downtime downtime)
     {
         if (_failovers is [var (_, latest), ..] && (downtime.From - latest[0].From).Duration() <= GroupingWindow

@@ -25,7 +25,12 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
     /// </summary>
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(30);
 
-    private readonly SemaphoreSlim _reading = new(1), _changed = new(0);
+    /// <summary>Serializes <see cref="ReadAsync"/>.</summary>
+    private readonly SemaphoreSlim _reading = new(1);
+
+    /// <summary>Wakes <see cref="SampleAsync"/> when the feed reports a change.</summary>
+    private readonly SemaphoreSlim _changed = new(0);
+
     private readonly FailoverLog _log = new();
     private NodeHistory _nodes = new(bands: []);
     private Snapshot _last = Snapshot.None;
@@ -55,18 +60,21 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
         }
     }
 
+    /// <summary>Follows the event feed, records the events that the page shows, and wakes the sampling loop.</summary>
     public async Task FollowAsync(CancellationToken stop)
     {
         await foreach (var entry in observer.FollowAsync(after: 0, stop))
         {
-            if (entry.Change is { Kind: ChangeKind.AttributeChanged or ChangeKind.GroupChanged }
-                or { Kind: ChangeKind.OperationEnded, State: "ok" }) continue;
+            var isRoutine = entry.Change is { Kind: ChangeKind.AttributeChanged or ChangeKind.GroupChanged }
+                or { Kind: ChangeKind.OperationEnded, State: "ok" };
+            if (isRoutine) continue;
             if (entry.Change.Kind is not (ChangeKind.ResourceChanged or ChangeKind.ViewInstalled))
                 _events = _events.After(entry);
             if (_changed.CurrentCount == 0) _changed.Release();
         }
     }
 
+    /// <summary>Records snapshots until it is stopped: often while the cluster changes, and rarely otherwise.</summary>
     public async Task SampleAsync(CancellationToken stop)
     {
         var busyAt = time.GetTimestamp();

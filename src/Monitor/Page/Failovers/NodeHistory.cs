@@ -10,17 +10,23 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
     private const int MaxBands = 200;
 
     /// <summary>Returns when a lost node's last heartbeat arrived, or null if the node is not lost.</summary>
-    public static DateTimeOffset? LastHeard(Snapshot snapshot, string node) => snapshot.Status.HasMember(node) ? null
-        : snapshot.TakenAt
-            - snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead)?.Silence;
+    public static DateTimeOffset? LastHeard(Snapshot snapshot, string node)
+    {
+        if (snapshot.Status.HasMember(node)) return null;
+        var deadPeer = snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead);
+        return snapshot.TakenAt - deadPeer?.Silence;
+    }
 
+    /// <summary>Whether the fencing history has a confirmed fencing of the node between two times, in UTC ticks.</summary>
     public static bool WasFenced(Snapshot snapshot, string node, long afterTicks, long untilTicks = long.MaxValue) =>
-        snapshot.Status.Details.Fencing.Any(line => line.Target == node && line.Outcome == FenceLine.Confirmed
-            && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks is var at
-            && at > afterTicks && at <= untilTicks);
+        snapshot.Status.Details.Fencing
+            .Where(line => line.Target == node && line.Outcome == FenceLine.Confirmed)
+            .Select(line => DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks)
+            .Any(at => at > afterTicks && at <= untilTicks);
 
     public Band[] Of(string node) => bands.GetValueOrDefault(node, []);
 
+    /// <summary>Returns a new history that includes the conditions in <paramref name="snapshot"/>.</summary>
     public NodeHistory After(Snapshot snapshot) =>
         new(snapshot.Status.Nodes.ToDictionary(node => node.Name, node => After(snapshot, node)));
 
@@ -30,6 +36,7 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
         var now = snapshot.TakenAt.UtcTicks;
         if (!snapshot.IsAnswering || snapshot.Status.Details.View is null || snapshot.MayBeOutdated())
             return Append(known, now + snapshot.Age.Ticks, "unobserved", "not observed");
+        // A member that is now lost has been silent since its last heartbeat.
         if (known is [.., { Style: "member" }] && LastHeard(snapshot, node.Name) is { } heard)
             known = Append(known, heard.UtcTicks, "silent", "silent");
         var joined = known.LastOrDefault(band => band.Style == "member")?.From ?? 0;
@@ -43,11 +50,12 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
             _ => ("off", Wording.Spelled(node.Condition)),
         };
         // Relabel the offline band, because the fencing history is committed only after the node counts as off.
-        return style == "fenced" && known is [.. var earlier, { Text: "offline" } off]
-            ? [.. earlier, off with { Style = style, Text = text }]
-            : Append(known, now, style, text);
+        if (style == "fenced" && known is [.. var earlier, { Text: "offline" } off])
+            return [.. earlier, off with { Style = style, Text = text }];
+        return Append(known, now, style, text);
     }
 
+    /// <summary>Ends the last band and starts an open-ended one, unless the condition is unchanged.</summary>
     private static Band[] Append(Band[] known, long at, string style, string text)
     {
         if (known is not [.., var last]) return [new Band(at, long.MaxValue, style, text)];

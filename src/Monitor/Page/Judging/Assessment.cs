@@ -21,6 +21,7 @@ internal sealed class Assessment
                select snapshot.Survival.FirstOrDefault(each => each.Node == node.Name)
                    ?? NodeSurvival.Unknown(node.Name, "the node has given no forecast"),
         ];
+        // Findings that differ only in their location are merged into one that lists the locations.
         Findings =
         [
             .. from each in verdict.Findings
@@ -51,7 +52,7 @@ internal sealed class Assessment
     public HealthLevel LevelOf(NodeSummary node) =>
         ComplaintAbout(node) is null ? HealthVerdict.LevelOf(node) : HealthLevel.Warning;
 
-    /// <summary>What is wrong with a member's link, disk or processor.</summary>
+    /// <summary>Returns what is wrong with a member's link, disk or processor, or null if nothing is.</summary>
     public string? ComplaintAbout(NodeSummary node) =>
         Snapshot.Peers.FirstOrDefault(peer => node.IsMember && peer.Node == node.Name && !peer.IsWell)?.Verdict;
 }

@@ -17,8 +17,10 @@ internal sealed record Service(string Id, ResourceSummary[] Members, bool NeedsP
     public static string IdOf(ResourceSummary resource) =>
         resource.InClone is { IsUnique: true, IsPromotable: true } clone ? clone.Id : resource.Group;
 
+    /// <summary>Returns the services that the enabled resources form, by id.</summary>
     public static Dictionary<string, Service> AllOf(Snapshot snapshot)
     {
+        // A clone that is configured with no promoted instance is not expected to have a primary.
         var unpromoted = snapshot.Inventory?.Clones.Where(each => each.Promoted == 0).Select(each => each.Group)
             .ToHashSet() ?? [];
         return snapshot.Status.Resources.Where(each => !each.IsDisabled).GroupBy(IdOf)

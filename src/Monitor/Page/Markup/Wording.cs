@@ -7,7 +7,9 @@ internal static class Wording
 {
     public static string Count(long number, string thing) => $"{number:N0} {thing}{(number == 1 ? "" : "s")}";
 
-    /// <summary>The first names, and how many more there are.</summary>
+    /// <summary>
+    /// Lists the first names and how many more there are. Pass <paramref name="total"/> if the list is incomplete.
+    /// </summary>
     public static string Some(IEnumerable<string> names, int limit = 4, int? total = null)
     {
         string[] all = [.. names];

@@ -15,6 +15,7 @@ internal sealed class EventSection(IReadOnlyList<EventRow> rows, DateTimeOffset 
 
     public Html Render()
     {
+        // If no node was lost recently, this is the default value, whose index is 0.
         var loss = rows.Index().FirstOrDefault(
             each => each.Item.Entry.Change.Kind == ChangeKind.NodeLeft && now - each.Item.Entry.Time < RecentLoss);
         var shown = Math.Max(MinShown, loss.Index + 1);

@@ -33,6 +33,7 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
             """;
     }
 
+    /// <summary>Charts the downtimes, then each node involved with the services that were starting on it.</summary>
     private BandChart Chart(Failover failover, Downtime[] shown)
     {
         var start = failover.From.UtcTicks;
@@ -62,6 +63,7 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
         var end = downtime.Until.UtcTicks;
         Downtime[] all =
             [.. history.Failovers.SelectMany(each => each.Downtimes).Where(each => each.Service == downtime.Service)];
+        // The list is newest first, so the previous downtime has the next index.
         var place = Array.IndexOf(all, downtime);
         var previous = all.ElementAtOrDefault(place + 1)?.Until ?? history.Since ?? downtime.From;
         var next = all.ElementAtOrDefault(place - 1)?.From.UtcTicks ?? long.MaxValue;

@@ -3,7 +3,7 @@ using static Ocf.Monitor.Wording;
 
 namespace Ocf.Monitor;
 
-/// <summary>A card for each node, worst first.</summary>
+/// <summary>Renders a card for each node, worst first.</summary>
 internal sealed class NodeSection(Assessment cluster)
 {
     /// <summary>With more nodes a card counts its resources instead of naming them.</summary>
@@ -23,6 +23,7 @@ internal sealed class NodeSection(Assessment cluster)
             """;
     }
 
+    /// <summary>Whether the cluster is forecast to survive the failure of a node; null if there is no such verdict.</summary>
     private bool? Survives(NodeSummary node) => Array.Find(cluster.Survival, each => each.Node == node.Name) switch
     {
         { Verdict: SurvivalVerdict.Survives } => true,

@@ -54,8 +54,9 @@ internal sealed class OverviewSection(Assessment cluster)
         if (report?.Witness is { } witness)
             note += $", {(witness.IsDisk ? "disk" : "arbiter")} {(witness.IsEnrolled ? "reached" : "unavailable")}";
         else if (report is { Rule: not "majority" }) note += $", {report.Rule}";
-        var level = !isQuorate ? HealthLevel.Critical
-            : report?.Witness is { IsEnrolled: false } ? HealthLevel.Warning : HealthLevel.Ok;
+        var level = HealthLevel.Ok;
+        if (!isQuorate) level = HealthLevel.Critical;
+        else if (report?.Witness is { IsEnrolled: false }) level = HealthLevel.Warning;
         return Tile("nodes", "Quorum", level, isQuorate ? "quorate" : "no quorum", note);
     }
 
@@ -72,11 +73,12 @@ internal sealed class OverviewSection(Assessment cluster)
         if (all.Length == 0) return Tile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
         var troubled = all.Count(each => each.Level > HealthLevel.Ok && each.Resource.RunsOn.Any());
         var disabled = all.Count(each => each.Level == HealthLevel.Inactive);
-        return Tile(
-            "resources", "Resources", all[0].Level,
-            $"{all.Count(each => each.Resource.RunsOn.Any()):N0} of {all.Length - disabled:N0}",
-            troubled > 0 ? $"running, {troubled:N0} to check"
-            : disabled > 0 ? $"running, {disabled:N0} more idle" : "running");
+        var running = all.Count(each => each.Resource.RunsOn.Any());
+        var note = "running";
+        if (troubled > 0) note = $"running, {troubled:N0} to check";
+        else if (disabled > 0) note = $"running, {disabled:N0} more idle";
+        var worstLevel = all[0].Level;
+        return Tile("resources", "Resources", worstLevel, $"{running:N0} of {all.Length - disabled:N0}", note);
     }
 
     private Html Fencing()
@@ -93,12 +95,13 @@ internal sealed class OverviewSection(Assessment cluster)
     {
         var all = cluster.Survival;
         var vital = all.Count(each => each.Verdict == SurvivalVerdict.Outage);
-        var (level, answer, note) =
-            vital > 0 ? (HealthLevel.Warning, "at risk", $"{Count(vital, "node")} must not fail")
-            : all.Length > 0 && all.All(each => each.Verdict == SurvivalVerdict.Survives)
-                ? (HealthLevel.Ok, "covered", "any one node may fail")
-                : (HealthLevel.Unknown, "unknown", "no forecast now");
-        return Tile("survival", "Next failure", level, answer, note);
+        if (vital > 0) return SurvivalTile(HealthLevel.Warning, "at risk", $"{Count(vital, "node")} must not fail");
+        if (all.Length > 0 && all.All(each => each.Verdict == SurvivalVerdict.Survives))
+            return SurvivalTile(HealthLevel.Ok, "covered", "any one node may fail");
+        return SurvivalTile(HealthLevel.Unknown, "unknown", "no forecast now");
+
+        static Html SurvivalTile(HealthLevel level, string answer, string note) =>
+            Tile("survival", "Next failure", level, answer, note);
     }
 
     private static Html Tile(string section, string title, HealthLevel level, string value, string note) => $"""

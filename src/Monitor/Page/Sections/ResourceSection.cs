@@ -33,6 +33,10 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             """;
     }
 
+    /// <summary>
+    /// Whether a resource matches one word of the filter. "node:NAME" matches that node exactly, and any other word
+    /// matches part of a name, agent or state.
+    /// </summary>
     private static bool Matches(ResourceVerdict health, string word)
     {
         const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
@@ -65,13 +69,24 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
 
     private static Html Note(string text) => $"""<span class="failure">{text}</span>""";
 
+    /// <summary>Returns one line for each failed or degraded instance, the most recent failure first.</summary>
     private static IEnumerable<string> Failures(ResourceSummary resource) =>
         from each in resource.Instances
         where each.FailCount > 0 || each.IsDegraded
         orderby each.FailedAt descending
-        let limit = resource.MigrationThreshold is > 0 and < Score.Infinity and var most ? $" (limit {most})" : ""
-        let count = each.FailCount >= Score.Infinity ? "a fatal failure" : Count(each.FailCount, "failure") + limit
-        select $"{(each.FailCount > 0 ? $"{count} " : "")}on {each.Node}{(each.Reason == "" ? "" : ": ")}{each.Reason}";
+        select DescribeFailure(each, resource);
+
+    private static string DescribeFailure(InstanceSummary instance, ResourceSummary resource)
+    {
+        var hasLimit = resource.MigrationThreshold is > 0 and < Score.Infinity;
+        var limit = hasLimit ? $" (limit {resource.MigrationThreshold})" : "";
+        var count = instance.FailCount >= Score.Infinity
+            ? "a fatal failure"
+            : Count(instance.FailCount, "failure") + limit;
+        var prefix = instance.FailCount > 0 ? $"{count} " : "";
+        var separator = instance.Reason == "" ? "" : ": ";
+        return $"{prefix}on {instance.Node}{separator}{instance.Reason}";
+    }
 
     private Html Details(ResourceSummary resource, IReadOnlyList<PlaceSummary>? places)
     {
@@ -91,6 +106,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
         {Html.If(each.Until > 0, $"until {Time(each.Until * 1000, cluster.Now)}")}</li>
         """;
 
+    /// <summary>Renders the placement verdicts, best node first. Nodes with the same verdict share a line.</summary>
     private static Html Places(ResourceSummary resource, IReadOnlyList<PlaceSummary>? places)
     {
         if (places is null) return $"<li>Asking the node…</li>";

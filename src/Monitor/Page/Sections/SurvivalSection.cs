@@ -17,7 +17,8 @@ internal static class SurvivalSection
         var unknown = nodes.Where(node => node.Verdict == SurvivalVerdict.Unknown)
             .GroupBy(node => node.WhyUnknown, node => node.Node);
         string[] spare = [.. nodes.Where(node => node.Verdict == SurvivalVerdict.Survives).Select(node => node.Node)];
-        var which = spare.Length == nodes.Count ? "any one node" : spare.Length > 3 ? "any other node" : AnyOf(spare);
+        var which = "any one node";
+        if (spare.Length != nodes.Count) which = spare.Length > 3 ? "any other node" : AnyOf(spare);
         Html yes = $"""<li class="sign ok"><b>Yes, if {which} fails:</b> all that runs now would run again.</li>""";
         Html more = $"""
             <li data-key="more"><details><summary>{Count(outages.Length - ShownEntries, "more risk")}</summary>

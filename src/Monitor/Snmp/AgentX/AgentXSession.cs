@@ -32,10 +32,14 @@ internal sealed class AgentXSession : IAsyncDisposable
     /// <summary>A task that faults with the reason when the connection ends.</summary>
     public Task Ended { get; }
 
+    /// <summary>Opens the session, and registers this subagent for the OIDs below <paramref name="subtree"/>.</summary>
     public async Task OpenAsync(uint[] subtree, CancellationToken cancellation)
     {
+        // The first four bytes of both PDUs are the timeout, the priority (Register only) and unused fields.
         var open = new PduWriter().Bytes(AnswerSeconds, 0, 0, 0).Oid(subtree).Octets("ocf monitor"u8);
-        _id = Accepted(await RequestAsync(PduType.Open, open, cancellation), "the session").Session;
+        var openResponse = await RequestAsync(PduType.Open, open, cancellation);
+        _id = Accepted(openResponse, "the session").Session;
+
         var register = new PduWriter().Bytes(AnswerSeconds, DefaultPriority, 0, 0).Oid(subtree);
         var response = await RequestAsync(PduType.Register, register, cancellation);
         if (ErrorOf(response) == AgentXError.DuplicateRegistration)
@@ -51,7 +55,8 @@ internal sealed class AgentXSession : IAsyncDisposable
         var payload = new PduWriter().VarBind(new(SnmpTrapOid, new(SnmpType.ObjectIdentifier, Oid: type)));
         foreach (var variable in variables) payload.VarBind(variable);
         var error = ErrorOf(await RequestAsync(PduType.Notify, payload, cancellation));
-        return error == AgentXError.NotOpen ? throw new EndOfStreamException() : error == AgentXError.None;
+        if (error == AgentXError.NotOpen) throw new EndOfStreamException();
+        return error == AgentXError.None;
     }
 
     public async Task PingAsync(CancellationToken cancellation) =>
@@ -74,15 +79,21 @@ internal sealed class AgentXSession : IAsyncDisposable
         return (AgentXError)reader.UInt16();
     }
 
-    private static Pdu Accepted(Pdu response, string what) => ErrorOf(response) is var error and not AgentXError.None
-        ? throw new IOException($"it refuses {what} with AgentX error {error:D}; see its log")
-        : response;
+    private static Pdu Accepted(Pdu response, string what)
+    {
+        var error = ErrorOf(response);
+        if (error != AgentXError.None)
+            throw new IOException($"it refuses {what} with AgentX error {error:D}; see its log");
+        return response;
+    }
 
     private async Task<Pdu> RequestAsync(PduType type, PduWriter payload, CancellationToken cancellation)
     {
-        var request = _pending = new((_pending.Packet % int.MaxValue) + 1);
+        var request = new Request((_pending.Packet % int.MaxValue) + 1);
+        _pending = request;
         await SendAsync(payload.ToPdu(type, _id, transaction: 0, request.Packet), cancellation);
-        await await Task.WhenAny(request.Response.Task, Ended).WaitAsync(cancellation);
+        var completed = await Task.WhenAny(request.Response.Task, Ended).WaitAsync(cancellation);
+        await completed; // Throws if the connection ended before the response arrived.
         return await request.Response.Task;
     }
 
@@ -92,7 +103,8 @@ internal sealed class AgentXSession : IAsyncDisposable
         {
             if (pdu.Type == PduType.Response)
             {
-                if (_pending is var request && request.Packet == pdu.Packet) request.Response.TrySetResult(pdu);
+                var request = _pending;
+                if (request.Packet == pdu.Packet) request.Response.TrySetResult(pdu);
             }
             else if (Responder.Answer(pdu, await view()) is { } answer)
             {

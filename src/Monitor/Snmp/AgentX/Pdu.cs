@@ -17,6 +17,7 @@ internal sealed record Pdu(PduType Type, byte Flags, uint Session, uint Transact
     /// <exception cref="InvalidDataException">The header is invalid, so the next PDU cannot be found.</exception>
     public static async Task<Pdu> ReadAsync(Stream stream, CancellationToken cancellation)
     {
+        // The header starts with one byte each for the version, the type, the flags and a reserved field.
         var header = new byte[HeaderBytes];
         await stream.ReadExactlyAsync(header, cancellation);
         if (header[0] != Version) throw new InvalidDataException("the peer does not speak AgentX version 1");
@@ -35,6 +36,7 @@ internal sealed record Pdu(PduType Type, byte Flags, uint Session, uint Transact
     public PduReader Reader() => new(Payload, (Flags & NetworkByteOrder) != 0);
 }
 
+/// <summary>The PDU types of RFC 2741, 6.1 that this subagent uses.</summary>
 internal enum PduType : byte
 {
     Open = 1,

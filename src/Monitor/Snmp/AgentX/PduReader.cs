@@ -17,19 +17,25 @@ internal sealed class PduReader(byte[] bytes, bool isBigEndian)
     public uint UInt32() =>
         isBigEndian ? BinaryPrimitives.ReadUInt32BigEndian(Take(4)) : BinaryPrimitives.ReadUInt32LittleEndian(Take(4));
 
+    /// <summary>Reads an object identifier and its "include" flag (RFC 2741, 5.1).</summary>
     public (uint[] Name, bool IsInclusive) Oid()
     {
         var head = Take(4);
-        if (head[0] > MaxSubIdentifiers) throw new InvalidDataException($"an OID has {head[0]} sub-identifiers");
-        List<uint> name = head[1] == 0 ? [] : [1, 3, 6, 1, head[1]];
-        for (var i = 0; i < head[0]; i++) name.Add(UInt32());
-        return ([.. name], head[2] != 0);
+        var count = head[0];
+        var prefix = head[1];
+        var isInclusive = head[2] != 0;
+        if (count > MaxSubIdentifiers) throw new InvalidDataException($"an OID has {count} sub-identifiers");
+        // A prefix other than zero abbreviates 1.3.6.1.prefix.
+        List<uint> name = prefix == 0 ? [] : [1, 3, 6, 1, prefix];
+        for (var i = 0; i < count; i++) name.Add(UInt32());
+        return ([.. name], isInclusive);
     }
 
     public ReadOnlySpan<byte> Octets()
     {
         long length = UInt32();
-        return Take((length + 3) & ~3L)[..(int)length];
+        var paddedLength = (length + 3) & ~3L; // Octet strings are padded to a multiple of four bytes.
+        return Take(paddedLength)[..(int)length];
     }
 
     private ReadOnlySpan<byte> Take(long count)

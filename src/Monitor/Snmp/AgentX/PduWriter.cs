@@ -27,6 +27,7 @@ internal sealed class PduWriter
 
     public PduWriter Oid(ReadOnlySpan<uint> name)
     {
+        // A leading 1.3.6.1.x is abbreviated to the single prefix byte x (RFC 2741, 5.1).
         var prefix = name is [1, 3, 6, 1, > 0 and <= byte.MaxValue, _, ..] ? name[4] : 0;
         var rest = prefix == 0 ? name : name[5..];
         Bytes((byte)rest.Length, (byte)prefix, 0, 0);
@@ -34,8 +35,11 @@ internal sealed class PduWriter
         return this;
     }
 
-    public PduWriter Octets(ReadOnlySpan<byte> octets) =>
-        UInt32((uint)octets.Length).Bytes(octets).Bytes("\0\0\0"u8[..(-octets.Length & 3)]);
+    public PduWriter Octets(ReadOnlySpan<byte> octets)
+    {
+        var padding = -octets.Length & 3; // Octet strings are padded to a multiple of four bytes.
+        return UInt32((uint)octets.Length).Bytes(octets).Bytes("\0\0\0"u8[..padding]);
+    }
 
     public PduWriter VarBind(VarBind variable)
     {
@@ -50,9 +54,13 @@ internal sealed class PduWriter
         };
     }
 
-    /// <summary>The header and this payload.</summary>
-    public ReadOnlyMemory<byte> ToPdu(PduType type, uint session, uint transaction, uint packet) => new PduWriter()
-        .Bytes(Pdu.Version, (byte)type, Pdu.NetworkByteOrder, 0)
-        .UInt32(session).UInt32(transaction).UInt32(packet).UInt32((uint)Length)
-        .Bytes(_bytes.WrittenSpan)._bytes.WrittenMemory;
+    /// <summary>Returns a complete PDU: the header, followed by this payload.</summary>
+    public ReadOnlyMemory<byte> ToPdu(PduType type, uint session, uint transaction, uint packet)
+    {
+        var pdu = new PduWriter()
+            .Bytes(Pdu.Version, (byte)type, Pdu.NetworkByteOrder, 0)
+            .UInt32(session).UInt32(transaction).UInt32(packet).UInt32((uint)Length)
+            .Bytes(_bytes.WrittenSpan);
+        return pdu._bytes.WrittenMemory;
+    }
 }

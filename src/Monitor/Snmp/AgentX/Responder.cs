@@ -34,6 +34,7 @@ internal static class Responder
         var reader = request.Reader();
         if (request.HasContext && !reader.Octets().IsEmpty) return Response(AgentXError.UnsupportedContext);
         var isBulk = request.Type == PduType.GetBulk;
+        // GetNext is treated as a GetBulk in which no range repeats.
         var nonRepeaters = isBulk ? reader.UInt16() : int.MaxValue;
         var repetitions = isBulk ? reader.UInt16() : 0;
         List<SearchRange> ranges = [];
@@ -57,6 +58,10 @@ internal static class Responder
         return response;
     }
 
+    /// <summary>
+    /// Returns the repeated part of a GetBulk response. Each round advances every range by one variable, until all
+    /// ranges are at their end.
+    /// </summary>
     private static IEnumerable<VarBind> Repeat(SearchRange[] ranges, int repetitions, IMibView view)
     {
         for (var hasMore = true; hasMore && repetitions > 0; repetitions--)
@@ -72,12 +77,19 @@ internal static class Responder
         }
     }
 
-    private static VarBind Next(SearchRange range, IMibView view) =>
-        view.Next(range.Start, range.IsInclusive) is { } next
-        && (range.End.Length == 0 || next.Name.AsSpan().SequenceCompareTo(range.End) < 0)
-            ? next
-            : new(range.Start, new(SnmpType.EndOfMibView));
+    /// <summary>Returns the first variable in a range, or endOfMibView. An empty end means no upper bound.</summary>
+    private static VarBind Next(SearchRange range, IMibView view)
+    {
+        if (view.Next(range.Start, range.IsInclusive) is { } next)
+        {
+            var isInRange = range.End.Length == 0 || next.Name.AsSpan().SequenceCompareTo(range.End) < 0;
+            if (isInRange) return next;
+        }
 
+        return new(range.Start, new(SnmpType.EndOfMibView));
+    }
+
+    /// <summary>Starts a response with its fixed fields: sysUpTime (zero), the error and its variable's index.</summary>
     private static PduWriter Response(AgentXError error, ushort index = 0) =>
         new PduWriter().UInt32(0).UInt16((ushort)error).UInt16(index);
 

@@ -1,5 +1,6 @@
 namespace Ocf.Monitor;
 
+/// <summary>An SNMP variable binding: an object identifier and its value.</summary>
 internal readonly record struct VarBind(uint[] Name, SnmpValue Value);
 
 /// <summary>An SNMP value. Its type determines which of the other fields is used.</summary>

@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Monitor;
 
-/// <summary>The cluster, its nodes, links, views and quorum in OCF-MIB.</summary>
+/// <summary>Builds the OCF-MIB tables of the cluster, its nodes, links, views and zones from a snapshot.</summary>
 internal static class MembershipTables
 {
     public static MibTable[] Of(Snapshot snapshot) =>
@@ -72,10 +72,11 @@ internal static class MembershipTables
             "The last round trip to the peer, over any network.")
         .Build();
 
+    /// <summary>Returns one row for the peer as a whole, and one for each network that leads to it.</summary>
     private static IEnumerable<Link> LinksTo(PeerEvidence peer)
     {
-        var state = !peer.IsHeard ? NetworkCondition.Down
-            : peer.IsImpaired ? NetworkCondition.Lossy : NetworkCondition.Up;
+        var stateIfHeard = peer.IsImpaired ? NetworkCondition.Lossy : NetworkCondition.Up;
+        var state = peer.IsHeard ? stateIfHeard : NetworkCondition.Down;
         yield return new(peer, Network: "", state, peer.Missed);
         foreach (var each in peer.Networks)
         {

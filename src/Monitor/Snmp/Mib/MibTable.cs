@@ -15,6 +15,7 @@ internal sealed record MibTable(
 
     public static readonly Comparer<uint[]> Order = Comparer<uint[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
 
+    /// <summary>The OID that precedes the column number. A table has the extra sub-identifier 1 for its entry.</summary>
     private readonly uint[] _entry = Keys.Length == 0 ? [.. Root, 1, Number] : [.. Root, 1, Number, 1];
 
     public static TableBuilder<TRow> Of<TRow>(uint number, string name, IEnumerable<TRow>? rows, string description) =>
@@ -29,14 +30,16 @@ internal sealed record MibTable(
         return (row < 0 ? null : Columns[column].Read(row)) ?? new(SnmpType.NoSuchInstance);
     }
 
-    /// <summary>The variables after that name, in order.</summary>
+    /// <summary>Returns the variables after an OID in SNMP order: column by column, and row by row in each.</summary>
     public IEnumerable<VarBind> After(uint[] name, bool isInclusive = false)
     {
         var column = ColumnOf(name);
         if (column >= Columns.Length) return [];
         if (column < 0) return From(column: 0, row: 0);
         var row = RowOf(name);
-        return From((int)column, row < 0 ? ~row : isInclusive ? row : row + 1);
+        // If there is no such row, the result is the bitwise complement of the next row.
+        if (row < 0) return From((int)column, ~row);
+        return From((int)column, isInclusive ? row : row + 1);
     }
 
     /// <summary>Adds the indices and all values except measurements to a hash.</summary>
@@ -67,9 +70,13 @@ internal sealed record MibTable(
     /// Returns the column of an OID. The result is negative before the first column, and at least the column count
     /// after the last.
     /// </summary>
-    private long ColumnOf(uint[] name) => name.Length > _entry.Length && name.AsSpan().StartsWith(_entry)
-        ? (long)name[_entry.Length] - Keys.Length - 1
-        : Order.Compare(name, _entry) <= 0 ? -1 : Columns.Length;
+    private long ColumnOf(uint[] name)
+    {
+        var isBelowEntry = name.Length > _entry.Length && name.AsSpan().StartsWith(_entry);
+        // Column numbers start at 1 and count the keys too.
+        if (isBelowEntry) return (long)name[_entry.Length] - Keys.Length - 1;
+        return Order.Compare(name, _entry) <= 0 ? -1 : Columns.Length;
+    }
 
     private int RowOf(uint[] name) => Array.BinarySearch(Indices, name[(_entry.Length + 1)..], Order);
 }

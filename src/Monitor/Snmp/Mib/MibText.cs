@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Ocf.Monitor;
 
-/// <summary>The textual conventions <c>OcfText</c> and <c>OcfKey</c>.</summary>
+/// <summary>Encodes values in OCF-MIB's textual conventions <c>OcfText</c> and <c>OcfKey</c>.</summary>
 internal static class MibText
 {
     public const int MaxTextBytes = 1000;
@@ -29,6 +29,7 @@ internal static class MibText
     public static uint[] Key(string name)
     {
         var bytes = Encoding.UTF8.GetBytes(name);
+        // A long name is truncated, and ends with part of its hash so that it stays unique.
         if (bytes.Length > MaxKeyBytes)
             bytes = Cut(bytes, MaxKeyBytes, $"~{Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 8)}");
         return [(uint)bytes.Length, .. bytes];
@@ -37,6 +38,7 @@ internal static class MibText
     private static byte[] Cut(byte[] utf8, int limit, string suffix)
     {
         var end = limit - suffix.Length;
+        // Step back over UTF-8 continuation bytes (10xxxxxx), so that no character is cut in half.
         while ((utf8[end] & 0xc0) == 0x80) end--;
         return [.. utf8.AsSpan(0, end), .. Encoding.ASCII.GetBytes(suffix)];
     }

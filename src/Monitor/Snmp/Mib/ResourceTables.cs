@@ -4,9 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Monitor;
 
-/// <summary>Resources, fencing and the outages after the next failure in OCF-MIB.</summary>
+/// <summary>Builds the OCF-MIB tables of resources, fencing and forecast outages from a snapshot.</summary>
 internal static class ResourceTables
 {
+    /// <summary>The values of <c>ocfResourceState</c>. Their order determines their numbers in the MIB.</summary>
     private enum Summary
     {
         Unknown,
@@ -102,6 +103,7 @@ internal static class ResourceTables
 
     private static MibTable Fencing(ClusterStatus status)
     {
+        // A row is indexed by its second and its target, so attempts that share both are numbered.
         var rows = status.Details.Fencing.Reverse().GroupBy(line => (line.At / 1000, line.Target))
             .SelectMany(same => same.Index());
         return MibTable.Of(

@@ -2,7 +2,7 @@ using Ocf.Monitoring;
 
 namespace Ocf.Monitor;
 
-/// <summary>Process groups, locks, transactions, components and counters in OCF-MIB.</summary>
+/// <summary>Builds the OCF-MIB tables of process groups, locks, transactions, components and counters.</summary>
 internal static class ServiceTables
 {
     public static MibTable[] Of(Snapshot snapshot) =>

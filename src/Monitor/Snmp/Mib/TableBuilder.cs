@@ -11,6 +11,8 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
 {
     private readonly List<(MibObject Definition, Func<TRow, uint[]> Read)> _keys = [];
     private readonly List<MibColumn> _columns = [];
+
+    /// <summary>The rows in index order. <see cref="Build"/> sets them, and the columns read them later.</summary>
     private TRow[] _sorted = [];
 
     /// <summary>
@@ -22,6 +24,7 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
         return Text(name, read, description);
     }
 
+    /// <summary>Adds a number to the index.</summary>
     public TableBuilder<TRow> Index(string name, Func<TRow, long> read, string description)
     {
         _keys.Add((new(name, "Unsigned32 (0..4294967295)", description), row => [uint.CreateTruncating(read(row))]));
@@ -32,10 +35,12 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
         new(name, "OcfText", description),
         row => read(row) is { } text ? new(SnmpType.OctetString, Octets: MibText.Encode(text)) : null);
 
+    /// <summary>Adds a TruthValue column, in which 1 is true and 2 is false (RFC 2579).</summary>
     public TableBuilder<TRow> Truth(string name, Func<TRow, bool?> read, string description) => Add(
         new(name, "TruthValue", description),
         row => read(row) is { } truth ? new(SnmpType.Integer, truth ? 1u : 2u) : null);
 
+    /// <summary>Adds an enumeration column, whose values are numbered from 1.</summary>
     public TableBuilder<TRow> Choice<T>(string name, Func<TRow, T?> read, string description) where T : struct, Enum
     {
         var values = Enum.GetValues<T>();
@@ -56,7 +61,7 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
         row => read(row) is { } count ? new(SnmpType.Counter32, uint.CreateTruncating(count)) : null,
         isMeasurement: true);
 
-    /// <param name="read">In milliseconds since 1970.</param>
+    /// <summary>Adds a DateAndTime column. <paramref name="read"/> returns milliseconds since 1970.</summary>
     public TableBuilder<TRow> Time(string name, Func<TRow, long?> read, string description) => Add(
         new(name, "DateAndTime", description),
         row => read(row) is { } at ? DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(at)) : null);
@@ -64,7 +69,13 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     public MibTable Build()
     {
         SortedDictionary<uint[], TRow> byIndex = new(MibTable.Order);
-        foreach (var row in rows) byIndex[_keys.Count == 0 ? [0] : [.. _keys.SelectMany(key => key.Read(row))]] = row;
+        foreach (var row in rows)
+        {
+            // The single row of a group of scalars has the index 0.
+            uint[] index = _keys.Count == 0 ? [0] : [.. _keys.SelectMany(key => key.Read(row))];
+            byIndex[index] = row;
+        }
+
         _sorted = [.. byIndex.Values];
         return new(number, table, summary, [.. _keys.Select(key => key.Definition)], [.. _columns], [.. byIndex.Keys]);
     }
@@ -72,6 +83,7 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     private static SnmpValue? Saturated(long? value) =>
         value is { } known ? new(SnmpType.Gauge32, uint.CreateSaturating(known)) : null;
 
+    /// <summary>Encodes a UTC time as in RFC 2579: year, date, time, tenths of a second, and the offset +0:00.</summary>
     private static SnmpValue DateAndTime(DateTimeOffset at) => new(SnmpType.OctetString, Octets:
     [
         (byte)(at.Year >> 8), (byte)(at.Year & 0xff), (byte)at.Month, (byte)at.Day,
