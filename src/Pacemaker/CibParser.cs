@@ -18,6 +18,7 @@ internal sealed class CibParser
     /// </summary>
     private readonly HashSet<string> _values = new(StringComparer.Ordinal);
 
+    /// <summary>The elements whose end tag has not been read yet, innermost on top.</summary>
     private readonly Stack<CibElement> _open = new();
     private int _count;
 
@@ -44,11 +45,13 @@ internal sealed class CibParser
     public static bool IsMisdecoded(string attribute, string value) =>
         attribute != "description" && value.Contains('\uFFFD');
 
+    /// <summary>Builds the tree and returns its root, which is the last element to be closed.</summary>
     private CibElement? Read(XmlReader reader)
     {
         CibElement? ended = null;
         while (reader.Read())
         {
+            // A text node or an empty element is both a start and an end.
             var isStart = reader.NodeType is XmlNodeType.Element or XmlNodeType.Text or XmlNodeType.CDATA;
             var isEnd = reader.NodeType == XmlNodeType.Element
                 ? reader.IsEmptyElement
@@ -70,15 +73,22 @@ internal sealed class CibParser
     {
         var place = (IXmlLineInfo)reader;
         var attributes = new CibAttribute[reader.AttributeCount];
-        var element = new CibElement(
-            reader.Name == "" ? "text" : reader.Name, place.LineNumber, _open.Count > 0 ? _open.Peek() : null,
-            attributes);
-        CheckLimits(element, _open.Count, ++_count);
+        var name = reader.Name == "" ? "text" : reader.Name;
+        var parent = _open.Count > 0 ? _open.Peek() : null;
+        var element = new CibElement(name, place.LineNumber, parent, attributes);
+        _count++;
+        CheckLimits(element, _open.Count, _count);
         for (var i = 0; reader.MoveToNextAttribute(); i++)
         {
             if (IsMisdecoded(reader.Name, reader.Value) && _open.Any(each => each.Name == "configuration"))
                 throw element.Fault($"'{reader.Name}' {NotUtf8}");
-            if (!_values.TryGetValue(reader.Value, out var value)) _values.Add(value = reader.Value);
+            if (!_values.TryGetValue(reader.Value, out var value))
+            {
+                value = reader.Value;
+                _values.Add(value);
+            }
+
+            // Namespace declarations count as read, so that they are not reported as unsupported.
             var use = reader.Name.StartsWith("xmlns", StringComparison.Ordinal) ? CibUse.Read : CibUse.None;
             attributes[i] = new CibAttribute(reader.Name, value, place.LineNumber, use);
         }
@@ -101,7 +111,8 @@ internal sealed class CibParser
 
         void Expand(CibElement element, int depth)
         {
-            CheckLimits(element, depth, ++count);
+            count++;
+            CheckLimits(element, depth, count);
             foreach (var child in element.Target.Content) Expand(child, depth + 1);
         }
     }

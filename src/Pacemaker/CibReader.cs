@@ -10,6 +10,11 @@ public static class CibReader
     /// <summary>The maximum length of a CIB, in characters.</summary>
     public const int MaxLength = 64 << 20;
 
+    /// <summary>Parses a CIB into the scheduler's input, and lists the parts that are not supported.</summary>
+    /// <remarks>
+    /// <paramref name="now"/> is the time at which rules are evaluated, in Unix seconds. Zero means the CIB's
+    /// <c>execution-date</c>, or the current time if it has none.
+    /// </remarks>
     /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
     public static Cib Read(string text, long now) => Read(text, now, checksStructure: false);
 
@@ -26,6 +31,7 @@ public static class CibReader
         return new Cib(input, [.. remarks.OrderBy(remark => remark.Line)]);
     }
 
+    /// <summary>Parses a CIB into the scheduler's input, and also returns the element tree for an import.</summary>
     internal static (SchedulerInput Input, CibTree Tree) ReadTree(string text, long now)
     {
         var root = CibParser.Parse(text);
@@ -99,7 +105,9 @@ public static class CibReader
 public sealed record Cib(SchedulerInput Input, IReadOnlyList<CibRemark> Unsupported);
 
 /// <summary>The parts of a CIB that an import needs in addition to the scheduler's input.</summary>
-/// <param name="Origins">See <see cref="AttributeReader.Origins"/>.</param>
+/// <param name="Origins">
+/// Maps each parsed object to the element that it came from. See <see cref="AttributeReader.Origins"/>.
+/// </param>
 internal sealed record CibTree(
     CibElement Root, IReadOnlyDictionary<object, CibElement> Origins, IReadOnlyList<CibFencingLevel> Levels,
     IReadOnlyList<CibAlert> Alerts);

@@ -37,6 +37,7 @@ internal static class CibStructure
         var groups = input.Resources.Where(each => each.Kind == ResourceKind.Group).ToLookup(each => each.Id);
         foreach (var (element, order) in elements.Zip(input.Orders))
         {
+            // A step is a resource and the action that the order names for it.
             var steps = order.Sets.SelectMany(set => Steps(set.Resources, set.Action ?? "start"))
                 .Concat(Steps([order.First], order.FirstAction)).Concat(Steps([order.Then], order.ThenAction))
                 .ToHashSet();
@@ -52,6 +53,7 @@ internal static class CibStructure
                 throw element.Fault($"this orders '{twice}' after itself; name it or its group, and only once");
         }
 
+        // A name that is a tag stands for all resources with that tag.
         IEnumerable<(string Id, string Action)> Steps(IEnumerable<string> names, string action) =>
             names.SelectMany(name => tagged[name].FirstOrDefault() ?? [name]).Select(id => (id, action));
     }
@@ -61,6 +63,7 @@ internal static class CibStructure
         foreach (var (kind, name) in Required)
             if (kind == element.Name && (element.Peek(name) ?? element.Target.Peek(name)) is null or "")
                 throw element.Fault($"this {kind} has no '{name}'; add it");
+        // A clone gives its size in an nvpair, and a bundle in an attribute of its container element.
         var count = element.Peek("name") == "clone-max"
             ? element.Target.Peek("value")
             : element.Peek("replicas") ?? element.Peek("promoted-max") ?? element.Peek("masters");
@@ -77,10 +80,13 @@ internal static class CibStructure
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var each in elements)
+        {
             if (nameOf(each) is not { Length: > 0 } name) throw each.Fault($"this {each.Name} has no name; add one");
-            else if (!seen.Add(name)) throw each.Fault($"'{name}' is defined twice; remove or rename one");
+            if (!seen.Add(name)) throw each.Fault($"'{name}' is defined twice; remove or rename one");
+        }
     }
 
+    /// <summary>Checks the number and the kinds of the resources that a resource contains.</summary>
     private static void CheckMembers(CibElement outer)
     {
         var members = outer.Content.Where(IsResource).ToList();

@@ -14,30 +14,41 @@ internal static partial class CibValue
 {
     private static readonly TimeSpan MatchTimeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>POSIX character classes, which .NET lacks, and their equivalents inside brackets.</summary>
     private static readonly (string Name, string Characters)[] PosixClasses =
     [
         ("[:digit:]", "0-9"), ("[:alpha:]", "a-zA-Z"), ("[:alnum:]", "a-zA-Z0-9"), ("[:lower:]", "a-z"),
         ("[:upper:]", "A-Z"), ("[:xdigit:]", "0-9a-fA-F"), ("[:space:]", @"\s"), ("[:punct:]", @"\p{P}"),
     ];
 
-    public static bool? Flag(string text) => Written.IsTrue(text) ? true
-        : text.ToLowerInvariant() is "false" or "off" or "no" or "n" or "0" ? false
-        : null;
+    public static bool? Flag(string text)
+    {
+        if (Written.IsTrue(text)) return true;
+        if (text.ToLowerInvariant() is "false" or "off" or "no" or "n" or "0") return false;
+        return null;
+    }
 
-    public static int? Score(string text) =>
-        text.Trim().ToUpperInvariant() is var plain && ScoreForm().IsMatch(plain) ? Written.Score(plain) : null;
+    public static int? Score(string text)
+    {
+        var normalized = text.Trim().ToUpperInvariant();
+        return ScoreForm().IsMatch(normalized) ? Written.Score(normalized) : null;
+    }
 
     public static int? Count(string text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= 0 ? number : null;
 
-    public static TimeSpan? Time(string text) =>
-        TimeForm().IsMatch(text.Trim()) && Written.Milliseconds(text.Trim()) is var ms
-        && ms <= TimeText.Max.TotalMilliseconds
-            ? TimeSpan.FromMilliseconds(ms)
-            : null;
+    public static TimeSpan? Time(string text)
+    {
+        var trimmed = text.Trim();
+        if (!TimeForm().IsMatch(trimmed)) return null;
+        var ms = Written.Milliseconds(trimmed);
+        return ms <= TimeText.Max.TotalMilliseconds ? TimeSpan.FromMilliseconds(ms) : null;
+    }
 
+    /// <summary>Parses a duration that must be greater than zero.</summary>
     public static TimeSpan? Timeout(string text) => Time(text) is { Ticks: > 0 } time ? time : null;
 
+    /// <summary>Parses the name of an enum member, ignoring case. A number is not accepted.</summary>
     public static T? Choice<T>(string text) where T : struct, Enum =>
         text.All(char.IsAsciiLetter) && Enum.TryParse<T>(text, ignoreCase: true, out var value) ? value : null;
 
@@ -66,9 +77,11 @@ internal static partial class CibValue
         }
     }
 
+    /// <summary>Matches <c>INFINITY</c> or a decimal number, with an optional sign.</summary>
     [GeneratedRegex(@"^[+-]?(INFINITY|[0-9]{1,18}(\.[0-9]*)?)$")]
     private static partial Regex ScoreForm();
 
+    /// <summary>Matches a number with an optional unit, or an ISO 8601 duration such as <c>PT5M</c>.</summary>
     [GeneratedRegex("^([0-9]{1,12} *(?i:[mu]?s|[mu]?sec|m|min|h|hr)?|P(T?[0-9]{1,9}[WDHMS]){1,6})$")]
     private static partial Regex TimeForm();
 }

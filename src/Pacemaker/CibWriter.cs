@@ -42,24 +42,26 @@ public sealed class CibWriter
         static IEnumerable<string> IdsIn(ResourceDefinition each) => each.Children.SelectMany(IdsIn).Append(each.Id);
     }
 
-    private XElement Cib(SchedulerInput input, params XElement?[] sections) => Element(
-        "cib", ("id", ""), ("validate-with", "pacemaker-3.9"), ("admin_epoch", 0), ("epoch", 1), ("num_updates", 0),
-        ("have-quorum", input.HasQuorum),
-        new XElement(
-            "configuration",
-            new XElement("crm_config", Block("cluster_property_set", input.Options)),
-            new XElement("nodes", input.Nodes.Select(node =>
-                Element(
-                    "node", ("id", node.Id), ("uname", node.Name), Block("instance_attributes", node.Attributes),
-                    Block("utilization", node.Utilization), node.Kind == NodeKind.Remote ? ("type", "remote") : null))),
-            new XElement("resources", input.Resources.Select(Resource)),
-            Constraints(input),
-            sections),
-        new XElement(
-            "status",
-            input.Status.Select(Node),
-            input.Tickets.Count == 0 ? null : new XElement("tickets", input.Tickets.Select(each =>
-                Element("ticket_state", ("id", each.Id), ("granted", each.Granted), ("standby", each.Standby))))));
+    /// <summary>Builds the root element, and appends <paramref name="sections"/> to its configuration.</summary>
+    private XElement Cib(SchedulerInput input, params XElement?[] sections)
+    {
+        var options = new XElement("crm_config", Block("cluster_property_set", input.Options));
+        var nodes = new XElement("nodes", input.Nodes.Select(node => Element(
+            "node", ("id", node.Id), ("uname", node.Name), Block("instance_attributes", node.Attributes),
+            Block("utilization", node.Utilization), node.Kind == NodeKind.Remote ? ("type", "remote") : null)));
+        var resources = new XElement("resources", input.Resources.Select(Resource));
+        var configuration = new XElement("configuration", options, nodes, resources, Constraints(input), sections);
+
+        var ticketStates = input.Tickets.Select(each =>
+            Element("ticket_state", ("id", each.Id), ("granted", each.Granted), ("standby", each.Standby)));
+        var tickets = input.Tickets.Count == 0 ? null : new XElement("tickets", ticketStates);
+        var status = new XElement("status", input.Status.Select(Node), tickets);
+
+        // The empty id removes the generated one.
+        return Element(
+            "cib", ("id", ""), ("validate-with", "pacemaker-3.9"), ("admin_epoch", 0), ("epoch", 1), ("num_updates", 0),
+            ("have-quorum", input.HasQuorum), configuration, status);
+    }
 
     private XElement AlertOf(Alert alert) => Element(
         "alert", ("id", alert.Id), ("path", alert.Path), OptionsOf(alert.Options),
@@ -82,31 +84,38 @@ public sealed class CibWriter
         ];
     }
 
-    private XElement Resource(ResourceDefinition resource) => Element(
-        resource.Kind.ToString().ToLowerInvariant(), ("id", resource.Id), ("class", resource.Class),
-        ("provider", resource.Provider), ("type", resource.Type), Block("instance_attributes", resource.Parameters),
-        Block("meta_attributes", resource.Meta), Block("utilization", resource.Utilization),
-        resource.Operations.Count == 0 ? null : new XElement("operations", resource.Operations.Select(each => Element(
+    private XElement Resource(ResourceDefinition resource)
+    {
+        var operations = resource.Operations.Select(each => Element(
             "op", ("name", each.Name), ("interval", $"{each.IntervalMs}ms"), ("timeout", each.Timeout),
             ("role", each.Role), ("on-fail", each.OnFail), Block("meta_attributes", each.Meta),
-            Block("instance_attributes", each.Parameters)))),
-        resource.Children.Select(Resource));
+            Block("instance_attributes", each.Parameters)));
+        return Element(
+            resource.Kind.ToString().ToLowerInvariant(), ("id", resource.Id), ("class", resource.Class),
+            ("provider", resource.Provider), ("type", resource.Type), Block("instance_attributes", resource.Parameters),
+            Block("meta_attributes", resource.Meta), Block("utilization", resource.Utilization),
+            resource.Operations.Count == 0 ? null : new XElement("operations", operations),
+            resource.Children.Select(Resource));
+    }
 
-    private XElement Constraints(SchedulerInput input) => new(
-        "constraints",
-        input.Locations.Select(each => Element(
+    private XElement Constraints(SchedulerInput input)
+    {
+        // A location has either a node with a score and a role, or rules that carry their own.
+        var locations = input.Locations.Select(each => Element(
             "rsc_location", ("rsc", each.Resources.Single()), ("node", each.Node),
             each.Node is null ? null : ("score", each.Score), each.Node is null ? null : ("role", each.Role),
             each.Discovery == LocationConstraint.Always ? null : ("resource-discovery", each.Discovery),
-            each.Rules.Select(rule => Rule(rule with { Role = each.Role })))),
-        input.Colocations.Select(each => Element(
+            each.Rules.Select(rule => Rule(rule with { Role = each.Role }))));
+        var colocations = input.Colocations.Select(each => Element(
             "rsc_colocation", ("rsc", each.Dependent), ("rsc-role", each.DependentRole), ("with-rsc", each.Primary),
             ("with-rsc-role", each.PrimaryRole), ("score", each.Score), ("node-attribute", each.NodeAttribute),
-            ("influence", each.Influence))),
-        input.Orders.Select(Order),
-        input.TicketConstraints.Select(each => Element(
+            ("influence", each.Influence)));
+        var orders = input.Orders.Select(Order);
+        var tickets = input.TicketConstraints.Select(each => Element(
             "rsc_ticket", ("rsc", each.Resource), ("rsc-role", each.Role), ("ticket", each.Ticket),
-            ("loss-policy", each.LossPolicy))));
+            ("loss-policy", each.LossPolicy)));
+        return new XElement("constraints", locations, colocations, orders, tickets);
+    }
 
     private XElement Order(OrderConstraint order) => order.Sets.Count == 0
         ? Element(

@@ -2,7 +2,9 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Reads constraints and tags.</summary>
+/// <summary>
+/// Reads the location, order, colocation and ticket constraints of a CIB, and its tags, for <see cref="CibReader"/>.
+/// </summary>
 internal sealed class ConstraintReader
 {
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
@@ -34,6 +36,10 @@ internal sealed class ConstraintReader
 
     public IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> Tags { get; }
 
+    /// <summary>
+    /// Reads one <c>rsc_location</c>. If it selects resources by a pattern or by sets, it can yield several
+    /// constraints.
+    /// </summary>
     private List<LocationConstraint> LocationsOf(CibElement element, List<ResourceDefinition> resources)
     {
         var location = new LocationConstraint(
@@ -47,13 +53,11 @@ internal sealed class ConstraintReader
         if (element["rsc"] is not null) return [location];
         if (element["rsc-pattern"] is not null)
             return ResourcePattern.Expand(element, location, resources.Select(each => each.Id));
-        return
-        [
-            .. Sets(element, "sequential", "require-all", "action", "score").Select(set => location with
-            {
-                Resources = set.Resources, Role = set.Role == Role.Unknown ? location.Role : set.Role,
-            }).DefaultIfEmpty(location with { Resources = [] }),
-        ];
+        var onePerSet = Sets(element, "sequential", "require-all", "action", "score").Select(set => location with
+        {
+            Resources = set.Resources, Role = set.Role == Role.Unknown ? location.Role : set.Role,
+        });
+        return [.. onePerSet.DefaultIfEmpty(location with { Resources = [] })];
     }
 
     private static OrderConstraint Order(CibElement element)

@@ -2,13 +2,17 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Reads the containers of a bundle. Its ports and folders become options of the container's agent.</summary>
+/// <summary>
+/// Reads the container settings of a Pacemaker bundle. Its port and storage mappings become command-line options of
+/// the container's resource agent.
+/// </summary>
 internal static class ContainerReader
 {
     public static ContainerDefinition Read(CibElement bundle)
     {
         var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
         var network = bundle.Child("network")?.IgnoreAttributes("control-port", "add-host", "id");
+        // 'masters' is the older name of 'promoted-max'.
         var promoted = Number("promoted-max", Number("masters", otherwise: 0));
         var address = network?["ip-range-start"];
         var folders = bundle.Child("storage")?.Children("storage-mapping") ?? [];
@@ -19,6 +23,7 @@ internal static class ContainerReader
             .. folders.Select(folder => "-v " + Joined(':', Source(folder), folder["target-dir"], folder["options"])),
             engine?["options"],
         ];
+        // The agent's 'mount_points' lists the directories that are private to a replica.
         var own = folders.Where(folder => folder["source-dir"] is null).Select(Source);
         return new ContainerDefinition(
             engine?.Name ?? "docker",
@@ -41,6 +46,7 @@ internal static class ContainerReader
             folder.IgnoreAttributes("id")["source-dir"] ?? $"{folder["source-dir-root"]}/{bundle.Id}-${{instance}}";
     }
 
+    /// <summary>Formats a port mapping as the engine's option <c>-p [ADDRESS:]HOST_PORT:CONTAINER_PORT</c>.</summary>
     private static string Port(CibElement mapping, bool hasAddress)
     {
         var outer = mapping.IgnoreAttributes("id")["port"] ?? mapping["range"];

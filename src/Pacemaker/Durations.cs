@@ -3,7 +3,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Dates and lengths of time as a CIB writes them.</summary>
+/// <summary>Parses the dates in the rules of a CIB, and adds durations to them.</summary>
 public static class Durations
 {
     internal static string[] DateParts { get; } =
@@ -18,6 +18,7 @@ public static class Durations
     public static DateTimeOffset? Date(string? text)
     {
         if (text?.Split('T', ' ')[0] is not { } day) return null;
+        // Insert the hyphens into the compact forms: 2024W051 (week), 20240129 (calendar) and 2024029 (ordinal).
         var extended = day.Contains('-') ? day : day switch
         {
             [_, _, _, _, 'W', _, _, _] => $"{day[..4]}-{day[4..7]}-{day[7..]}",
@@ -25,12 +26,14 @@ public static class Durations
             { Length: 7 } => $"{day[..4]}-{day[4..]}",
             _ => day,
         };
+        // DateTimeOffset knows no week or ordinal dates, so the day is rewritten as a calendar date.
         if (DateText.ReadDay(extended) is { } start) text = CivilTime.Write(start) + text[day.Length..];
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
             ? date
             : null;
     }
 
+    /// <summary>Adds a <c>duration</c> element to a date. A missing or invalid part counts as zero.</summary>
     internal static DateTimeOffset Add(DateTimeOffset date, CibElement duration)
     {
         int Part(string name) => int.TryParse(duration[name], CultureInfo.InvariantCulture, out var part) ? part : 0;

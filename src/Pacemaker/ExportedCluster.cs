@@ -4,16 +4,27 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Adds to a <see cref="ClusterDescription"/> the fence devices, and settings that no plan needs.</summary>
+/// <summary>
+/// Completes a <see cref="ClusterDescription"/> for export as a CIB. It adds the fence devices, and the settings that
+/// the description omits because the scheduler does not need them.
+/// </summary>
 internal static class ExportedCluster
 {
-    /// <param name="bundles">Those that become bundles of Pacemaker, in which replicas may differ.</param>
-    public static SchedulerInput Of(ClusterConfiguration cluster, SchedulerInput input, string[] bundles) =>
-        cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>().Where(each => each.Number == 0)
-            .Aggregate(WithSeparateInstances(cluster, input), (all, first) =>
-                new ExportedInstances(cluster, first.Owner, bundles.Contains(first.Owner.Id)).Into(all));
+    /// <summary>Completes the input, and folds the instances of each unique clone into one clone if possible.</summary>
+    /// <param name="bundles">The ids of the clones that become Pacemaker bundles, in which replicas may differ.</param>
+    public static SchedulerInput Of(ClusterConfiguration cluster, SchedulerInput input, string[] bundles)
+    {
+        var firstInstances = cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>()
+            .Where(each => each.Number == 0);
+        var result = WithSeparateInstances(cluster, input);
+        foreach (var first in firstInstances)
+            result = new ExportedInstances(cluster, first.Owner, bundles.Contains(first.Owner.Id)).Into(result);
+        return result;
+    }
 
-    /// <summary>The instances of a globally unique clone or a bundle stay resources of their own.</summary>
+    /// <summary>
+    /// Completes the input, but leaves the instances of a globally unique clone or a bundle as separate resources.
+    /// </summary>
     public static SchedulerInput WithSeparateInstances(ClusterConfiguration cluster, SchedulerInput input)
     {
         // With 'off' Pacemaker never reboots, whatever a device says. With 'reboot' each device decides.
@@ -76,8 +87,11 @@ internal static class ExportedCluster
         {
             Class = "stonith",
             Type = device.Agent,
-            Parameters = [new(Id: "", Score: 0, Rule: null, device.Parameters), Block(
-                own.Where(each => each.Value != Text(default)))],
+            Parameters =
+            [
+                new(Id: "", Score: 0, Rule: null, device.Parameters),
+                Block(own.Where(each => each.Value != Text(TimeSpan.Zero))),
+            ],
             Meta = device.LeavesPower ? [Block([("provides", "unfencing")])] : [],
         };
     }
@@ -88,8 +102,12 @@ internal static class ExportedCluster
     /// </summary>
     private static string BaseDelay(FencingDevice device, ClusterConfiguration cluster)
     {
-        var delays = device.Targets.Select(target => (Node: cluster.NameOf(target), Time: Text(device.Delays
-            .Where((_, i) => i != target.Index).Append(device.TargetDelays.ElementAtOrDefault(target.Index)).Max())));
+        var delays = device.Targets.Select(target =>
+        {
+            var delaysOfOtherNodes = device.Delays.Where((_, i) => i != target.Index);
+            var longest = delaysOfOtherNodes.Append(device.TargetDelays.ElementAtOrDefault(target.Index)).Max();
+            return (Node: cluster.NameOf(target), Time: Text(longest));
+        });
         return delays.Select(each => each.Time).Distinct().ToList() is [var same] ? same : HostMap.Write(delays);
     }
 

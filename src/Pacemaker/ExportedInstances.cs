@@ -16,9 +16,14 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
 {
     private readonly string _name = clone.Id + "-clone";
     private readonly IReadOnlyList<ResourceGroup> _instances = cluster.InstancesOf(clone.Id);
+
+    /// <summary>Whether the instances were found to differ, so that they cannot become one clone.</summary>
     private bool _differ = !isBundle && (clone.Network.Count > 0 || clone.Pattern.Members.Any(
         member => member.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal))));
 
+    /// <summary>
+    /// Returns the input with the instances replaced by one clone or, if they differ, with anti-colocations added.
+    /// </summary>
     public SchedulerInput Into(SchedulerInput input)
     {
         // Skip the instances' orders that have no id. They are generated from 'ordered', or from an order after any
@@ -28,32 +33,46 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             && any.Resources.All(IsPart));
         var needsAll = orders.Exists(each =>
             each is { Kind: OrderKind.Mandatory, FirstAction: "start", Sets: [] } && IsPart(each.First));
+        // A clone has one clone-min, so its dependents cannot wait for all instances and for any instance at once.
         _differ |= needsAll && afterAny.Count > 0;
-        var folded = input with
+
+        // The first instance becomes the clone, and the others are dropped.
+        var resources = input.Resources.Where(each => _instances.Skip(1).All(later => later.Id != each.Id))
+            .Select(each => IsPart(each.Id) || each.Id == _name ? Clone(each, needsAll) : each).ToList();
+        var locations = Fold(
+            input.Locations,
+            named: each => [each.Resources[0]],
+            ofWhole: each => each with { Resources = [Whole(each.Resources[0])] },
+            text: each => $"{each.Resources[0]} {each.Node} {each.Score} {each.Role} {each.Discovery} "
+                + string.Concat(each.Rules.Select(one => (RuleText.Write(one), one.Score, one.ScoreAttribute))));
+        var tickets = Fold(
+            input.TicketConstraints,
+            named: each => [each.Resource],
+            ofWhole: each => each with { Id = "", Resource = Whole(each.Resource) },
+            text: each => $"{each}");
+        var colocations = Fold(
+            input.Colocations,
+            named: each => [each.Dependent, each.Primary],
+            ofWhole: each => each with { Id = "", Dependent = Whole(each.Dependent), Primary = Whole(each.Primary) },
+            text: each => $"{each}");
+        var ordersAfterClone = orders.Select(each =>
+            afterAny.Contains(each) ? each with { First = _name, Sets = [], RequireAll = true } : each);
+        var foldedOrders = Fold(
+            ordersAfterClone,
+            named: each => [.. each.Firsts, each.Then],
+            ofWhole: each => each with
+            {
+                First = Whole(each.First), Then = Whole(each.Then),
+                Sets = each.Sets is [var any, var next] ? [any, next with { Resources = [Whole(each.Then)] }] : [],
+            },
+            text: each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}");
+
+        if (_differ) return input with { Colocations = [.. input.Colocations, .. AntiColocations()] };
+        return input with
         {
-            Resources = [.. input.Resources.Where(each => _instances.Skip(1).All(later => later.Id != each.Id))
-                .Select(each => IsPart(each.Id) || each.Id == _name ? Clone(each, needsAll) : each)],
-            Locations = Fold(input.Locations, each => [each.Resources[0]],
-                each => each with { Resources = [Whole(each.Resources[0])] },
-                each => $"{each.Resources[0]} {each.Node} {each.Score} {each.Role} {each.Discovery} "
-                    + string.Concat(each.Rules.Select(one => (RuleText.Write(one), one.Score, one.ScoreAttribute)))),
-            TicketConstraints = Fold(input.TicketConstraints, each => [each.Resource],
-                each => each with { Id = "", Resource = Whole(each.Resource) }, each => $"{each}"),
-            Colocations = Fold(input.Colocations, each => [each.Dependent, each.Primary],
-                each => each with { Id = "", Dependent = Whole(each.Dependent), Primary = Whole(each.Primary) },
-                each => $"{each}"),
-            Orders = Fold(
-                orders.Select(each => afterAny.Contains(each)
-                    ? each with { First = _name, Sets = [], RequireAll = true } : each),
-                each => [.. each.Firsts, each.Then],
-                each => each with
-                {
-                    First = Whole(each.First), Then = Whole(each.Then),
-                    Sets = each.Sets is [var any, var next] ? [any, next with { Resources = [Whole(each.Then)] }] : [],
-                },
-                each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}"),
+            Resources = [.. resources], Locations = locations, TicketConstraints = tickets, Colocations = colocations,
+            Orders = foldedOrders,
         };
-        return _differ ? input with { Colocations = [.. input.Colocations, .. AntiColocations()] } : folded;
     }
 
     private bool IsPart(string id) => _instances.Any(instance => instance.Has(id));
@@ -64,6 +83,10 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// Replaces constraints that are the same for every instance with one constraint on the clone. Records that the
     /// instances differ if a constraint covers only some of them.
     /// </summary>
+    /// <param name="all">The constraints of one kind.</param>
+    /// <param name="named">Returns the resources that a constraint names.</param>
+    /// <param name="ofWhole">Rewrites a constraint to name the clone instead of an instance.</param>
+    /// <param name="text">Returns a key that is equal for equivalent constraints.</param>
     private List<T> Fold<T>(IEnumerable<T> all, Func<T, string[]> named, Func<T, T> ofWhole, Func<T, string> text)
     {
         var folded = new List<T>();
@@ -97,6 +120,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         };
     }
 
+    /// <summary>Removes the instance number, as in <c>web-0</c>, from the ids of a resource and its members.</summary>
     private static ResourceDefinition WithoutNumber(ResourceDefinition part) =>
         part with { Id = part.Id[..part.Id.LastIndexOf('-')], Children = [.. part.Children.Select(WithoutNumber)] };
 

@@ -13,13 +13,12 @@ internal static partial class CibadminCommand
 
     public static bool IsQuery(List<CibWord> words) => words.Exists(word => word.Is("--query", "-Q", "-Ql"));
 
+    /// <summary>Converts a <c>cibadmin --create</c> call into an <c>xml</c> statement.</summary>
     /// <param name="document">The here-document on its standard input.</param>
     /// <exception cref="CibFault">The command does something else, or its XML is in another file.</exception>
     public static CibStatement ToStatement(List<CibWord> words, CibWord? document)
     {
-        var xml = words.Exists(word => word.Is("--xml-pipe", "-p")) ? document
-            : words.Find(word => word.Name == "--xml-text" && word.IsPair) is { } pair ? pair.With(pair.Value)
-            : words.SkipWhile(word => !word.Is("--xml-text", "-X")).ElementAtOrDefault(1);
+        var xml = FindXml(words, document);
         if (xml is null || !words.Exists(word => word.Is("--create", "-C")))
             throw words[0].Fault(
                 "of cibadmin, Ocf reads only --create with --xml-text or a here-document; use the output of "
@@ -31,6 +30,15 @@ internal static partial class CibadminCommand
         return new CibStatement([words[0].With("xml"), .. lines]);
     }
 
+    /// <summary>Returns the XML that the call passes on standard input or as an argument, or null.</summary>
+    private static CibWord? FindXml(List<CibWord> words, CibWord? document)
+    {
+        if (words.Exists(word => word.Is("--xml-pipe", "-p"))) return document;
+        if (words.Find(word => word.Name == "--xml-text" && word.IsPair) is { } pair) return pair.With(pair.Value);
+        return words.SkipWhile(word => !word.Is("--xml-text", "-X")).ElementAtOrDefault(1);
+    }
+
+    /// <summary>Matches an uncommented line with cibadmin, its create option, and an option for inline XML.</summary>
     [GeneratedRegex(
         @"^(?![ \t]*#)(?=.*\bcibadmin )(?=.* (--create|-C)\b).* (--xml-pipe|--xml-text|-p|-X)\b",
         RegexOptions.Multiline)]

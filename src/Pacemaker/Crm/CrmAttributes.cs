@@ -2,7 +2,10 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>The crm shell's lists of names and values: <c>[$id=ID] [SCORE:] [rule ...] NAME=VALUE ...</c>.</summary>
+/// <summary>
+/// Parses the crm shell's attribute lists, <c>[$id=ID] [SCORE:] [rule ...] NAME=VALUE ...</c>, into the attribute sets
+/// of a CIB.
+/// </summary>
 internal static class CrmAttributes
 {
     /// <summary>The words that end a list.</summary>
@@ -18,18 +21,24 @@ internal static class CrmAttributes
     /// </summary>
     public static bool ParseList(this CibStatement words, XElement parent, params string[] keywords)
     {
-        if (words.TakePair("description") is { } description) description.SetOn(parent);
-        else if (words.TakeKeyword(keywords) is not { } keyword) return false;
-        else
-            parent.Add(words.Fill(keyword.Element(keyword.Text switch
-            {
-                "meta" or "op_meta" => "meta_attributes",
-                "utilization" => "utilization",
-                _ => "instance_attributes",
-            })));
+        if (words.TakePair("description") is { } description)
+        {
+            description.SetOn(parent);
+            return true;
+        }
+
+        if (words.TakeKeyword(keywords) is not { } keyword) return false;
+        var setName = keyword.Text switch
+        {
+            "meta" or "op_meta" => "meta_attributes",
+            "utilization" => "utilization",
+            _ => "instance_attributes",
+        };
+        parent.Add(words.Fill(keyword.Element(setName)));
         return true;
     }
 
+    /// <summary>Parses all consecutive lists into the parent, and returns the parent.</summary>
     public static XElement ParseLists(this CibStatement words, XElement parent, params string[] keywords)
     {
         while (words.ParseList(parent, keywords)) continue;
@@ -39,13 +48,16 @@ internal static class CrmAttributes
     /// <summary>Parses the content of a list into the attribute set, and returns the set.</summary>
     public static XElement Fill(this CibStatement words, XElement set)
     {
-        if (words.ParseOptions(set, "$id", "$id-ref").Attribute("id-ref") is not null) return set;
+        words.ParseOptions(set, "$id", "$id-ref");
+        // A reference to another set has no content of its own.
+        if (set.Attribute("id-ref") is not null) return set;
         set.SetAttributeValue("score", words.TakeScore());
         words.ParseRules(set);
-        while (words.TakeIf(word => !word.Is(Keywords) && !word.IsLabel && word.Text is not ['=', ..]) is { } pair)
-            set.Add(Pair(pair));
+        while (words.TakeIf(IsListItem) is { } pair) set.Add(Pair(pair));
         return set;
     }
+
+    private static bool IsListItem(CibWord word) => !word.Is(Keywords) && !word.IsLabel && word.Text is not ['=', ..];
 
     /// <summary>
     /// Converts <c>NAME=VALUE</c> to an <c>nvpair</c>. Also accepts <c>$ID:NAME=VALUE</c>, which gives the pair an id,

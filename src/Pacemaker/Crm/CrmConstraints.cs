@@ -16,6 +16,10 @@ internal static partial class CrmConstraints
     private static readonly string[] Roles = ["Started", "Stopped", "Master", "Slave", "Promoted", "Unpromoted"];
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
 
+    /// <summary>
+    /// Parses <c>location ID TARGET SCORE: NODE</c> or <c>location ID TARGET rule ...</c>. The target is a resource,
+    /// a <c>/pattern/</c>, or resource sets in braces.
+    /// </summary>
     public static XElement Location(CibStatement words)
     {
         var location = words.Begin("rsc_location");
@@ -48,6 +52,7 @@ internal static partial class CrmConstraints
         var order = words.Begin("rsc_order");
         if (words.TakeLabel() is { } label)
         {
+            // The label is a kind or a score. A score that is equivalent to a kind is written as that kind.
             var score = CrmRules.ScoreOf(label);
             var kind = score switch
             {
@@ -77,8 +82,9 @@ internal static partial class CrmConstraints
     {
         var named = TakeResources(words, constraint);
         if (named.Count < sides.Length) throw words.Expected("a resource");
-        if (named.Count > sides.Length || named.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark)))
-            AddSets(constraint, named, qualifier);
+        var usesSets = named.Count > sides.Length
+            || named.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark));
+        if (usesSets) AddSets(constraint, named, qualifier);
         else
             foreach (var (side, word) in sides.Zip(named))
             {
@@ -107,6 +113,7 @@ internal static partial class CrmConstraints
 
     /// <summary>
     /// Groups the words into resource sets. A bracket begins or ends a set, and so does a change of the role or action.
+    /// Either kind of bracket means <c>sequential=false</c>, and a square one also means <c>require-all=false</c>.
     /// </summary>
     private static void AddSets(XElement constraint, List<CibWord> named, string qualifier)
     {
@@ -125,16 +132,23 @@ internal static partial class CrmConstraints
                 set = null;
             }
             else if (word.IsPair && set is not null)
+            {
+                // Both options of a set default to true, so that value is omitted.
                 set.SetAttributeValue(word.Name, word.Value == "true" ? null : word.Value);
+            }
             else if (word.IsPair || word.Is("(", "[", ")", "]"))
                 throw word.Fault($"expected a resource, not {word.Shown}");
             else
             {
                 var (id, value) = Split(word, qualifier);
                 if (set is null || set.Attribute(qualifier)?.Value != value)
-                    constraint.Add(set = word.Element(
+                {
+                    set = word.Element(
                         "resource_set", (qualifier, value), ("sequential", open is null ? null : "false"),
-                        ("require-all", open?.Text == "[" ? "false" : null)));
+                        ("require-all", open?.Text == "[" ? "false" : null));
+                    constraint.Add(set);
+                }
+
                 set.Add(word.Element("resource_ref", ("id", id)));
             }
         }
@@ -142,6 +156,7 @@ internal static partial class CrmConstraints
         if (open is not null) throw open.Fault("this bracket is not closed");
     }
 
+    /// <summary>Splits <c>ID[:ROLE]</c> or <c>ID[:ACTION]</c> into its parts.</summary>
     private static (string Id, string? Qualifier) Split(CibWord word, string qualifier) =>
         word.Text.Split(':', 2) is [var id, var value]
             ? (id, OneOf(qualifier == "role" ? Roles : Actions, value, word))
@@ -151,6 +166,10 @@ internal static partial class CrmConstraints
         known.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
         ?? throw word.Fault($"expected one of {string.Join(", ", known)} in {word.Shown}");
 
+    /// <summary>
+    /// Splits a word such as <c>(a</c> into brackets and names, because a bracket needs no blank around it. The set
+    /// options <c>sequential=…</c> and <c>require-all=…</c> stay in one token.
+    /// </summary>
     [GeneratedRegex(@"[()\[\]]|[^()\[\]=]+((?<=^(sequential|require-all))=\w*)?|=")]
     private static partial Regex Parts();
 }

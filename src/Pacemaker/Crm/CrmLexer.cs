@@ -20,6 +20,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
     private ReadOnlySpan<char> Rest => _lines[_line].AsSpan(_at);
 
+    /// <summary>Whether only a backslash and blanks remain, so that the statement continues on the next line.</summary>
     private bool IsAtContinuation => Rest is ['\\', .. var blanks] && blanks.IsWhiteSpace();
 
     public IEnumerable<CibStatement> Read()
@@ -58,6 +59,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
         }
     }
 
+    /// <summary>Reads the rest of the line as one word, because the quotes in XML must be kept.</summary>
     private CibWord ReadRaw()
     {
         var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + firstLine, _at + 1, Unquoted: 0);
@@ -81,12 +83,19 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
                 unquoted = Math.Min(unquoted, word.Length);
                 ReadQuoted(word, next);
             }
-            else word.Append(next == '\\' && Rest is [' ' or '"' or '\'', ..] ? _lines[_line][_at++] : next);
+            else
+            {
+                var isEscape = next == '\\' && Rest is [' ' or '"' or '\'', ..];
+                word.Append(isEscape ? ReadChar() : next);
+            }
         }
 
         return new CibWord(word.ToString(), line, column, unquoted);
     }
 
+    private char ReadChar() => _lines[_line][_at++];
+
+    /// <summary>Appends the text up to the closing quote. The opening quote has been consumed already.</summary>
     private void ReadQuoted(StringBuilder word, char quote)
     {
         var line = _line + firstLine;
@@ -102,7 +111,8 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
             _at++;
             if (next == quote) return;
-            word.Append(quote == '"' && next == '\\' && Rest is ['"' or '\\', ..] ? _lines[_line][_at++] : next);
+            var isEscape = quote == '"' && next == '\\' && Rest is ['"' or '\\', ..];
+            word.Append(isEscape ? ReadChar() : next);
         }
 
         throw new CibFault(line, column, "this quote is not closed in its line");

@@ -8,7 +8,10 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class CrmLinker
 {
+    /// <summary>How many characters of its owner's id a generated id may repeat.</summary>
     private const int MaxIdStem = 200;
+
+    /// <summary>The most fencing levels that <see cref="TargetAllNodes"/> may create.</summary>
     private const int MaxSpreadLevels = 1000;
 
     private static readonly string[] NeedIds =
@@ -28,6 +31,7 @@ internal static class CrmLinker
 
     private static string IdOf(XElement element) => element.Attribute("id")?.Value ?? "";
 
+    /// <summary>Moves each resource into the group, clone or bundle that refers to it.</summary>
     private static void Nest(XElement resources)
     {
         var all = resources.Elements().ToList();
@@ -43,8 +47,9 @@ internal static class CrmLinker
             var outer = reference.Parent?.Name.LocalName;
             var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
             if (member.Parent is { } other) throw word.Fault($"'{id}' is part of '{IdOf(other)}' already");
-            if ((outer, $"{member.Name}") is not ((not "primitive", "primitive") or ("clone" or "master", "group")))
-                throw word.Fault($"a {outer} cannot contain the {member.Name} '{id}'");
+            var isAllowed = (outer, $"{member.Name}")
+                is (not "primitive", "primitive") or ("clone" or "master", "group");
+            if (!isAllowed) throw word.Fault($"a {outer} cannot contain the {member.Name} '{id}'");
             reference.ReplaceWith(member);
         }
 
@@ -108,8 +113,8 @@ internal static class CrmLinker
             if (element.Attribute("id-ref") is not { Value: var id } reference) continue;
             var word = CibWord.Of(element);
             if (element.HasElements) throw word.Fault("a reference cannot have content of its own; remove one of them");
-            var found = byId[id].Concat(byId[id].Elements()).Concat(byName[id].Count() == 1 ? byName[id] : [])
-                    .FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
+            var candidates = byId[id].Concat(byId[id].Elements()).Concat(byName[id].Count() == 1 ? byName[id] : []);
+            var found = candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
                 ?? throw word.Fault($"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
             if (IdOf(found) == "") found.SetAttributeValue("id", $"{id}-{found.Name}");
             reference.Value = IdOf(found);
@@ -117,7 +122,8 @@ internal static class CrmLinker
             // A reference with a name of its own shares only the value.
             reference.Remove();
             element.SetAttributeValue("value", found.Attribute("value")?.Value);
-            if ((copied += found.Attribute("value")?.Value.Length ?? 0) > CibText.MaxLength)
+            copied += found.Attribute("value")?.Value.Length ?? 0;
+            if (copied > CibText.MaxLength)
                 throw word.Fault("the references of the text expand to more than 4 MiB");
         }
     }

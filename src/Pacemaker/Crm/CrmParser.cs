@@ -14,6 +14,7 @@ internal sealed class CrmParser
 
     public XElement Configuration => _configuration;
 
+    /// <summary>Parses one statement and applies it to <see cref="Configuration"/>.</summary>
     /// <param name="mayRedefine">Whether the statement replaces an earlier one with the same id.</param>
     /// <exception cref="CibFault">The statement has a mistake.</exception>
     public void Apply(CibStatement words, bool mayRedefine = false)
@@ -36,6 +37,7 @@ internal sealed class CrmParser
 
     private XElement? FindResource(string id) => _defined.GetValueOrDefault(("resources", id));
 
+    /// <summary>Parses a statement into the elements that it defines, each with the name of its CIB section.</summary>
     private static IEnumerable<(string Section, XElement Element)> ElementsOf(CibStatement words)
     {
         if (words.Keyword.Text == "fencing_topology")
@@ -48,6 +50,7 @@ internal sealed class CrmParser
 
         var element = ElementOf(words);
         if (SectionOf(element) is { } section) return [(section, element)];
+        // An xml statement may hold a whole section. Its children are then added one by one.
         var content = element.Elements().ToList();
         element.RemoveNodes();
         return content.Select(inner => (element.Name.LocalName, inner));
@@ -112,6 +115,7 @@ internal sealed class CrmParser
                         throw lines[0].Fault("this XML has text between its elements; remove it");
             using var reader = Open();
             var root = XElement.Load(reader, LoadOptions.SetLineInfo);
+            // Each element remembers its source line, for error messages.
             foreach (var element in root.DescendantsAndSelf())
                 element.AddAnnotation(lines[((IXmlLineInfo)element).LineNumber - 1]);
             return root;
@@ -128,17 +132,29 @@ internal sealed class CrmParser
     private void Add(string name, XElement element, bool mayRedefine)
     {
         var word = CibWord.Of(element);
-        if (_configuration.Element(name) is not { } section) _configuration.Add(section = word.Element(name));
-        if (element.Attribute("id")?.Value is not { } id || _defined.TryAdd((name, id), element)) section.Add(element);
-        else if (name is "crm_config" or "rsc_defaults" or "op_defaults" && element.Attribute("score") is null
-            && element.Element("rule") is null)
-            Update(_defined[(name, id)], element);
+        var section = _configuration.Element(name);
+        if (section is null)
+        {
+            section = word.Element(name);
+            _configuration.Add(section);
+        }
+
+        if (element.Attribute("id")?.Value is not { } id || _defined.TryAdd((name, id), element))
+        {
+            section.Add(element);
+            return;
+        }
+
+        var existing = _defined[(name, id)];
+        var isMergeable = name is "crm_config" or "rsc_defaults" or "op_defaults"
+            && element.Attribute("score") is null && element.Element("rule") is null;
+        if (isMergeable) Update(existing, element);
         else if (mayRedefine)
         {
-            _defined[(name, id)].ReplaceWith(element);
+            existing.ReplaceWith(element);
             _defined[(name, id)] = element;
         }
-        else throw word.Fault($"'{id}' is defined twice, first in line {CibWord.Of(_defined[(name, id)]).Line}");
+        else throw word.Fault($"'{id}' is defined twice, first in line {CibWord.Of(existing).Line}");
     }
 
     /// <summary>

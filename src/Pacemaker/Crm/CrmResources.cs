@@ -19,12 +19,14 @@ internal static class CrmResources
         "record-pending", "requires", "description",
     ];
 
+    /// <summary>Parses a <c>primitive</c> or <c>rsc_template</c> statement.</summary>
     public static XElement Primitive(CibStatement words, string kind)
     {
         var primitive = words.Begin(kind);
         if (words.Next?.Is(CrmAttributes.Keywords) == true) throw words.Expected("an agent");
         SetAgent(primitive, words.TakeName("an agent"));
         words.ParseOptions(primitive, "description");
+        // The keyword 'params' may be omitted before the first list.
         if (words.Next is { IsPair: true } first) primitive.Add(words.Fill(first.Element("instance_attributes")));
         while (true)
         {
@@ -39,8 +41,10 @@ internal static class CrmResources
     public static XElement Container(CibStatement words, string kind)
     {
         var container = words.Begin(kind);
-        do container.Add(Member(words));
-        while (kind == "group" && words.Next is { IsPair: false } next && !next.Is("meta", "params", "utilization"));
+        container.Add(Member(words));
+        // Only a group has more than one member.
+        while (kind == "group" && words.Next is { IsPair: false } next && !next.Is("meta", "params", "utilization"))
+            container.Add(Member(words));
         return words.ParseLists(container, "meta", "params", "utilization");
     }
 
@@ -62,7 +66,7 @@ internal static class CrmResources
         }
     }
 
-    /// <summary><c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
+    /// <summary>Adds a monitor to an earlier primitive: <c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
     public static void Monitor(CibStatement words, Func<string, XElement?> find)
     {
         var word = words.TakeName("a resource");
@@ -76,7 +80,10 @@ internal static class CrmResources
             ("timeout", times.ElementAtOrDefault(1))));
     }
 
-    /// <summary><c>modgroup GROUP add ID [after ID|before ID]</c> or <c>modgroup GROUP remove ID</c>.</summary>
+    /// <summary>
+    /// Changes the members of an earlier group: <c>modgroup GROUP add ID [after ID|before ID]</c> or
+    /// <c>modgroup GROUP remove ID</c>.
+    /// </summary>
     public static void ModifyGroup(CibStatement words, Func<string, XElement?> find)
     {
         var name = words.TakeName("a group");
@@ -124,8 +131,9 @@ internal static class CrmResources
 
     private static XElement OperationsOf(XElement primitive, CibWord word)
     {
-        if (primitive.Element("operations") is not { } operations)
-            primitive.Add(operations = word.Element("operations"));
+        if (primitive.Element("operations") is { } existing) return existing;
+        var operations = word.Element("operations");
+        primitive.Add(operations);
         return operations;
     }
 

@@ -23,9 +23,11 @@ internal static class CrmRules
         var text => long.TryParse(text, CultureInfo.InvariantCulture, out _) ? text : null,
     };
 
+    /// <summary>Consumes the next word if it is a score label, and returns the score. Otherwise returns null.</summary>
     public static string? TakeScore(this CibStatement words) =>
         words.TakeIf(word => word.IsLabel && ScoreOf(word) is not null) is { } label ? ScoreOf(label) : null;
 
+    /// <summary>Parses all consecutive <c>rule</c> clauses, and adds them to the parent.</summary>
     public static void ParseRules(this CibStatement words, XElement parent)
     {
         while (words.TakeKeyword("rule") is { } keyword)
@@ -34,6 +36,7 @@ internal static class CrmRules
             parent.Add(rule);
             if (rule.Attribute("id-ref") is not null) continue;
             var score = words.TakeScore();
+            // A label that is not a score names the node attribute that holds the score.
             if (score is null && words.TakeLabel() is { } label) rule.SetAttributeValue("score-attribute", label.Name);
             else rule.SetAttributeValue("score", score ?? "INFINITY");
             rule.Add(Expression(words));
@@ -57,6 +60,7 @@ internal static class CrmRules
         var comparison = words.TakeIf(IsComparison)?.Text.Split(':')
             ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
         var value = words.Take("a value").Text;
+        // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource.
         var source = value.Split('{') is [("param" or "meta") and var named, [.., '}']] ? named : null;
         return first.Element(
             "expression", ("operation", comparison[^1]), ("attribute", first.Text),
@@ -64,9 +68,13 @@ internal static class CrmRules
             ("value", source is null ? value : value[(source.Length + 1)..^1]));
     }
 
-    private static bool IsComparison(CibWord word) => word.Text.Split(':')
-        is ([_] or ["string" or "number" or "integer" or "version", _])
-        and [.., "lt" or "gt" or "lte" or "gte" or "eq" or "ne"];
+    /// <summary>Whether the word has the form <c>[TYPE:]OPERATOR</c>, such as <c>eq</c> or <c>number:gt</c>.</summary>
+    private static bool IsComparison(CibWord word)
+    {
+        var parts = word.Text.Split(':');
+        var hasValidType = parts is [_] or ["string" or "number" or "integer" or "version", _];
+        return hasValidType && parts is [.., "lt" or "gt" or "lte" or "gte" or "eq" or "ne"];
+    }
 
     private static XElement Date(CibWord keyword, CibStatement words)
     {
@@ -83,8 +91,9 @@ internal static class CrmRules
         var parts = kind.Element(operation == "in_range" ? "duration" : operation);
         while (words.TakePair([.. DateParts, "start", "end"]) is { } pair)
             pair.SetOn(pair.Name is "start" or "end" ? date : parts);
+        var hasOnlyOperation = date.Attributes().Count() == 1;
         if (parts.HasAttributes) date.Add(parts);
-        else if (date.Attributes().Count() == 1) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");
+        else if (hasOnlyOperation) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");
         return date;
     }
 }

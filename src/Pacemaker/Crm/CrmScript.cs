@@ -3,8 +3,9 @@ using System.Text.RegularExpressions;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// A <see cref="ShellScript"/> that sets a cluster up with crm(8): by arguments, by here-documents, or in a
-/// <see cref="CrmSession"/>. It may also create objects with cibadmin(8).
+/// Reads a shell script that sets up a cluster with crm(8), and passes its statements to a <see cref="CrmParser"/>. The
+/// statements may be arguments, here-documents, or part of a <see cref="CrmSession"/>. The script may also create
+/// objects with cibadmin(8). <see cref="ShellScript"/> interprets the shell syntax.
 /// </summary>
 internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> remarks)
 {
@@ -21,7 +22,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
 
     public static bool HasCommand(string text) => Call().IsMatch(text);
 
-    /// <summary>See <see cref="CibText.HasLeftOut"/>.</summary>
+    /// <summary>Whether a command could not be read and was skipped. See <see cref="CibText.HasLeftOut"/>.</summary>
     public bool HasLeftOut { get; private set; }
 
     public void Read(string text)
@@ -55,29 +56,49 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         }
     }
 
+    /// <summary>Applies one call of crm or cibadmin, and returns whether it changed the configuration.</summary>
     private bool Apply(List<CibWord> all, CibWord? document)
     {
         ApplySessionBefore(all[0].Line);
         if (!all[0].Text.EndsWith("cibadmin", StringComparison.Ordinal))
-            return ApplyArguments([.. all.Skip(1).SkipWhile(word => word.Text is ['-', ..])], document);
+        {
+            var arguments = all.Skip(1).SkipWhile(word => word.Text is ['-', ..]).ToList();
+            return ApplyArguments(arguments, document);
+        }
+
         return !CibadminCommand.IsQuery(all)
             && TryRead(all[0], () => parser.Apply(CibadminCommand.ToStatement(all, document)));
     }
 
+    /// <summary>
+    /// Applies the arguments that follow crm's own options, and returns whether they changed the configuration.
+    /// </summary>
     private bool ApplyArguments(List<CibWord> arguments, CibWord? document)
     {
         var isConfigure = arguments is [var level, ..] && Configure().IsMatch(level.Text);
         var words = isConfigure ? arguments[1..] : arguments;
-        var input = words is [] or [{ Text: "load" }, { Text: "update" or "replace" }, { Text: "-" }] ? document
-            : isConfigure && words is [var whole] && whole.Text.Contains(' ') ? whole
-            : null;
+        var input = FindStatementText(words, isConfigure, document);
         if (input is null) return words is [_, ..] && TryApply(new CibStatement(words), isConfigure);
         var hasChanged = false;
         // The statements keep the lines that they have in the script.
         foreach (var statement in new CrmLexer(input.Text, input.Line).Read())
-            hasChanged |= TryApply(
-                Configure().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement, isConfigure: true);
+        {
+            var withoutLevel = Configure().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement;
+            hasChanged |= TryApply(withoutLevel, isConfigure: true);
+        }
+
         return hasChanged;
+    }
+
+    /// <summary>
+    /// Returns the text that holds a call's statements: its here-document, or a single quoted argument. Returns null
+    /// if there is no such text, as when the arguments themselves are the statement.
+    /// </summary>
+    private static CibWord? FindStatementText(List<CibWord> words, bool isConfigure, CibWord? document)
+    {
+        var readsStandardInput = words is [] or [{ Text: "load" }, { Text: "update" or "replace" }, { Text: "-" }];
+        if (readsStandardInput) return document;
+        return isConfigure && words is [var whole] && whole.Text.Contains(' ') ? whole : null;
     }
 
     private static bool IsHarmless(CibStatement words) =>

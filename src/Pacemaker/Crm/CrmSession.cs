@@ -9,6 +9,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static partial class CrmSession
 {
+    /// <summary>Whether the text has a crm prompt, and also something that configures the cluster.</summary>
     public static bool Recognizes(string text)
     {
         if (!text.Contains("crm(", StringComparison.Ordinal)) return false;
@@ -18,7 +19,7 @@ internal static partial class CrmSession
 
     /// <summary>
     /// Separates the crm commands from the rest of the text. In the remainder, each of their lines is replaced by an
-    /// empty prompt.
+    /// empty shell prompt (<c>$</c>), which keeps the line numbers.
     /// </summary>
     /// <exception cref="CibFault">A command cannot be split into words.</exception>
     public static (Queue<CrmSessionCommand> Commands, string Remainder) Split(string text)
@@ -73,12 +74,15 @@ internal static partial class CrmSession
 
     private static bool EndsWithBackslash(string line) => line.AsSpan().TrimEnd() is [.., '\\'];
 
+    /// <summary>Matches a prompt such as <c>crm(live)configure#</c>, and captures its level.</summary>
     [GeneratedRegex(@"^\s*crm\([^)]*\)(?<level>\w*)#(\s|$)")]
     private static partial Regex Prompt();
 
+    /// <summary>Matches a <c>configure</c> command that is typed at the top-level prompt.</summary>
     [GeneratedRegex(@"^\s*crm\([^)]*\)#\s+configure\s+\S")]
     private static partial Regex ConfigureAtTopLevel();
 
+    /// <summary>Matches a shell prompt, a call of crm from the shell, or <c>cat</c> with a here-document.</summary>
     [GeneratedRegex(@"^(" + Paste.Prompt + @"(\s|$)|(# *)?(sudo )?crm(\s|$)|cat .*<<)")]
     private static partial Regex ShellCommand();
 

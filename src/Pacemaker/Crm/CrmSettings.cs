@@ -2,9 +2,13 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>The crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights.</summary>
+/// <summary>
+/// Parses the crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights into CIB
+/// elements, for <see cref="CrmParser"/>.
+/// </summary>
 internal static class CrmSettings
 {
+    /// <summary>Parses <c>node [ID:] NAME[:TYPE]</c> and the attribute lists that follow it.</summary>
     public static XElement Node(CibStatement words)
     {
         var id = words.TakePair("$id")?.Value ?? words.TakeLabel()?.Name;
@@ -27,8 +31,8 @@ internal static class CrmSettings
         var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ScoreOf(word) is null);
         var set = words.Fill(words.Keyword.Element(kind, ("id", id?.Name)));
         if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
-        if ((set.Attribute("id") ?? set.Attribute("id-ref")) is null && set.Element("rule") is null)
-            set.SetAttributeValue("id", defaultId);
+        var hasId = (set.Attribute("id") ?? set.Attribute("id-ref")) is not null;
+        if (!hasId && set.Element("rule") is null) set.SetAttributeValue("id", defaultId);
         return set;
     }
 
@@ -44,8 +48,12 @@ internal static class CrmSettings
             if (target.Length > 0) words.Take("a target");
             var index = 0;
             while (words.TakeIf(word => !word.IsPair && TargetOf(word) is []) is { } level)
+            {
+                index++;
                 yield return level.Element(
-                    "fencing-level", [.. target, ("index", $"{++index}"), ("devices", level.Text)]);
+                    "fencing-level", [.. target, ("index", $"{index}"), ("devices", level.Text)]);
+            }
+
             if (index == 0 && (target.Length > 0 || words.Next is not null)) throw words.Expected("a fence device");
         }
         while (words.Next is not null);
@@ -83,6 +91,7 @@ internal static class CrmSettings
         return element;
     }
 
+    /// <summary>Returns the CIB attributes for a fencing target, or none if the word is not a target.</summary>
     private static (string, string?)[] TargetOf(CibWord word) => word.Text.Split(':', 2) switch
     {
         [var node, ""] => [("target", node)],
@@ -98,7 +107,8 @@ internal static class CrmSettings
         var hasBraces = words.TakeKeyword("{") is not null;
         var recipient = keyword.Element("recipient", ("value", words.Take("a recipient").Text));
         words.ParseLists(recipient, "attributes", "meta");
-        return hasBraces && words.TakeKeyword("}") is null ? throw words.Expected("'}'") : recipient;
+        if (hasBraces && words.TakeKeyword("}") is null) throw words.Expected("'}'");
+        return recipient;
     }
 
     private static XElement Selection(CibWord keyword, CibStatement words)

@@ -21,6 +21,7 @@ internal static partial class CrmText
         if (CrmScript.Recognizes(text)) script.Read(text);
         else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
         var configuration = parser.Configuration;
+        // A text that lists no cluster nodes is only a fragment of a configuration.
         var isPart = configuration.Part("nodes").Elements().All(node => node.Text("type") == "remote");
         if (isPart && corosync?.Nodes.Any() != true)
             remarks.AddRange(AssumedNodes.AddTo(configuration, corosync: null));
@@ -34,6 +35,7 @@ internal static partial class CrmText
             {
                 Impact = ImportImpact.Operation,
             });
+        // Only a crm command may have added a monitor that the text does not show.
         var unwatched = CrmScript.HasCommand(text) ? WithoutMonitor(configuration) : [];
         remarks.AddRange(unwatched.Select(word => new ImportRemark(File: "", word.Line, AdvisedOperations)
         {
@@ -54,6 +56,7 @@ internal static partial class CrmText
            select CibWord.Of(primitive),
     ];
 
+    /// <summary>Whether any line of the text begins a statement of the crm shell.</summary>
     public static bool Recognizes(string text) => new CrmLexer(text).Commands.Any(IsStatement);
 
     public static bool IsStatement(string line) => Statement().IsMatch(line);

@@ -4,13 +4,15 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Resources of a cluster file as a <see cref="PcsDraft"/>, on which one typed command is carried out.
+/// A working copy of a cluster file's resources as CIB elements in a <see cref="PcsDraft"/>. One command from the
+/// command line runs on it, and the draft remembers the original values so that the changes can be written back.
 /// </summary>
 internal sealed class FileDraft
 {
     public const string Meta = "meta_attributes";
     public const string Parameters = "instance_attributes";
 
+    /// <summary>The source position of all words and elements, because a command line has no place in a file.</summary>
     private static readonly CibWord Start = new(Text: "", Line: 1, Column: 1, Unquoted: 0);
 
     private readonly YamlMapping _file;
@@ -73,6 +75,7 @@ internal sealed class FileDraft
         if (flags.Rest is [var flag, ..]) throw flag.Fault($"{flag.Shown} has no meaning in this command");
     }
 
+    /// <summary>Converts an error of the pcs reader into the error that the user of the command sees.</summary>
     public EditFault Explain(CibFault fault)
     {
         if (fault.Missing is not var (id, kinds)) return new EditFault(EditFaultKind.Misread, fault.Problem);

@@ -24,8 +24,8 @@ internal enum OperationChange
 }
 
 /// <summary>
-/// Applies the operations of a typed command to an entry of a cluster file. It merges them with those that the resource
-/// has, and <see cref="OperationImport"/> turns the result into monitors and timeouts.
+/// Applies the operations in a pcs-style command to an entry of a cluster file. It merges them with the resource's
+/// existing operations, and <see cref="OperationImport"/> turns the result into monitors and timeouts.
 /// </summary>
 /// <param name="advised">The timeouts of a new resource, unless the command gives others.</param>
 /// <param name="notes">Receives the remarks of the import.</param>
@@ -43,9 +43,11 @@ internal sealed class OperationEdit(
     public List<XElement> Present(XElement primitive) =>
         primitive.Name == "primitive" ? OperationsOf(Read(primitive.Text("id"))) : [];
 
+    /// <summary>Returns the entry with the timeouts, monitors and <c>on-fail</c> that the command asks for.</summary>
     /// <exception cref="CibFault">An operation is wrong, or Ocf cannot obey it.</exception>
     public YamlMapping Apply(XElement primitive, YamlMapping entry)
     {
+        // Operations that the pcs reader generated itself are not part of the command.
         var typed = primitive.Part("operations").Elements()
             .Where(each => !each.Annotations<object>().Contains(CibText.Guess)).ToList();
         typed.ForEach(CheckAction);
@@ -61,12 +63,14 @@ internal sealed class OperationEdit(
         foreach (var option in ResourceOptions.Operations.Options)
         {
             var isStated = stated.TryGetValue(option.Name, out var hasValue);
-            if (isStated && !hasValue) entry = entry.Put(option.Name, null);
+            var isReset = isStated && !hasValue;
+            if (isReset) entry = entry.Put(option.Name, null);
             else if (isStated || !option.Get(next).Equals(option.Get(written)))
                 entry = entry.Put(option.Name, MappingBuilder.Word(TimeText.Write((TimeSpan)option.Get(next))));
         }
 
-        return WithResponses(WithWatch(entry, next, written), responses, typed);
+        entry = WithWatch(entry, next, written);
+        return WithResponses(entry, responses, typed);
     }
 
     private static void CheckAction(XElement operation)
@@ -122,6 +126,7 @@ internal sealed class OperationEdit(
             .FirstOrDefault(each => each.Text("name") == "OCF_CHECK_LEVEL")?.Text("value") ?? "0";
     }
 
+    /// <summary>Returns the role of an operation, or <see cref="Role.Unknown"/> if it has none or Started.</summary>
     private static Role RoleOf(XElement operation) =>
         CibValue.RoleOf(operation.Text("role")) is { } role and not Role.Started ? role : Role.Unknown;
 
@@ -145,6 +150,7 @@ internal sealed class OperationEdit(
         return stated;
     }
 
+    /// <summary>Applies the agent's advised timeouts. That of a migration applies only with allow-migrate.</summary>
     private Resource WithAdvice(Resource resource, XElement primitive)
     {
         var migrates = primitive.Elements(FileDraft.Meta).Elements()
@@ -155,7 +161,7 @@ internal sealed class OperationEdit(
     }
 
     /// <summary>
-    /// Merges the typed operations into the existing ones. Unlike in pcs, a setting that a typed operation omits keeps
+    /// Merges the command's operations into the existing ones. Unlike in pcs, a setting that the command omits keeps
     /// its value.
     /// </summary>
     private List<XElement> Merge(List<XElement> present, List<XElement> typed, Resource resource)
@@ -165,6 +171,7 @@ internal sealed class OperationEdit(
         if (change == OperationChange.Update && resource.IsPromotable) SplitByRole(present, plain, typed);
         foreach (var operation in typed)
         {
+            // An added monitor replaces an existing one only if their intervals and depths are equal too.
             var isFurther = change == OperationChange.Add && IsMonitor(operation);
             var interval = CibValue.Time(operation.Text("interval"));
             var replaced = present.Find(each =>
@@ -175,13 +182,17 @@ internal sealed class OperationEdit(
             foreach (var name in (string[])["interval", "timeout"])
                 operation.SetAttributeValue(name, ForCib(Given(operation, name)) ?? source?.Text(name));
             if (operation.Attribute("interval") is null) operation.SetAttributeValue("interval", "0");
+            // WithResponses writes on-fail, so the import must not see it.
             operation.SetAttributeValue("on-fail", null);
         }
 
         return [.. present, .. typed];
     }
 
-    /// <summary>The plain monitor watches both roles, and a command may change it for one of them.</summary>
+    /// <summary>
+    /// Replaces the main monitor, which covers both roles, with one copy per role if the command names a role that has
+    /// no operation yet. The command can then change the monitor for that role alone.
+    /// </summary>
     private static void SplitByRole(List<XElement> present, XElement plain, List<XElement> typed)
     {
         var lacking = new[] { Role.Promoted, Role.Unpromoted }.Except(present.Select(RoleOf)).ToList();
@@ -199,12 +210,13 @@ internal sealed class OperationEdit(
     /// <summary>
     /// Converts a duration to a form that a CIB accepts. Ocf has forms that Pacemaker lacks, such as 1m30s.
     /// </summary>
-    private static string? ForCib(string? time) => time switch
+    private static string? ForCib(string? time)
     {
-        null or "" => null,
-        _ when CibValue.Time(time) is null && TimeText.Read(time, out var span) is null => ExportedCluster.Text(span),
-        _ => time,
-    };
+        if (time is null or "") return null;
+        if (CibValue.Time(time) is not null) return time;
+        var error = TimeText.Read(time, out var span);
+        return error is null ? ExportedCluster.Text(span) : time;
+    }
 
     /// <summary>
     /// Runs the operations through the import, and returns the resulting resource. A later command may make the
@@ -267,12 +279,16 @@ internal sealed class OperationEdit(
             next = next with { MigrateTimeout = previous.MigrateTimeout };
         if (next.Watch.StartGrace == TimeSpan.Zero)
             next = next with { Watch = next.Watch with { StartGrace = previous.Watch.StartGrace } };
-        return change == OperationChange.Remove || typed.Exists(each => each.Text("name") is "monitor" or "notify")
-            ? next
-            : next with { Monitor =
-                previous.Monitor, MonitorTimeout = previous.MonitorTimeout, Watch = previous.Watch };
+        var touchesMonitors = change == OperationChange.Remove
+            || typed.Exists(each => each.Text("name") is "monitor" or "notify");
+        if (touchesMonitors) return next;
+        return next with
+        {
+            Monitor = previous.Monitor, MonitorTimeout = previous.MonitorTimeout, Watch = previous.Watch,
+        };
     }
 
+    /// <summary>Updates the entry's <c>watch</c> section where the monitors or the start grace have changed.</summary>
     private static YamlMapping WithWatch(YamlMapping entry, Resource next, Resource written)
     {
         var watch = entry.Find("watch") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
@@ -293,12 +309,15 @@ internal sealed class OperationEdit(
     {
         foreach (var given in responses)
         {
+            // An unknown response sorts last, so it is the one that is written.
             var gravest = given.MaxBy(each => CibValue.Choice<OnFail>(each) ?? (OnFail)int.MaxValue) ?? "";
             if (given.Distinct().Count() > 1) notes.Add($"all monitors of a resource share on-fail={gravest}");
             entry = entry.Put("on-fail", given.Key, gravest);
         }
 
-        foreach (var action in change == OperationChange.Remove ? ["start", "stop", "monitor"] : Array.Empty<string>())
+        if (change != OperationChange.Remove) return entry;
+        // Clear the response of each action that has no operation left.
+        foreach (var action in (string[])["start", "stop", "monitor"])
             if (!typed.Exists(each => each.Text("name") == action))
                 entry = entry.Put("on-fail", action, "");
         return entry;

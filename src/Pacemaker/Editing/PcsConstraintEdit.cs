@@ -7,8 +7,8 @@ namespace Ocf.Pacemaker;
 
 /// <summary>
 /// Applies a <c>pcs constraint</c> command to a cluster file. A command that is already a valid constraint of the file
-/// is written as typed. Any other, such as one with sets or rules, is translated by the reader of pcs scripts and the
-/// import.
+/// is written as it was entered. Any other, such as one with sets or rules, is translated by the reader of pcs scripts
+/// and the import.
 /// </summary>
 /// <param name="Words">The words after the kind, such as <c>set fs vip setoptions kind=Optional</c>.</param>
 internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Words, bool MayExist) : FileEdit
@@ -39,6 +39,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
             var translated = file;
             var refusal = Translate(ref translated);
             if (refusal is null) changed = translated;
+            // If both attempts fail, the direct edit's error is reported, unless the translation's is more relevant.
             if (refusal is null or { Kind: EditFaultKind.Exists } || UsesPcsOnlySyntax) fault = refusal;
         }
 
@@ -61,6 +62,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         foreach (var node in nodes) draft.Node(start.With(node.Value));
         foreach (var (tag, _) in (file.Find("tags") as YamlMapping)?.Entries ?? [])
             draft.Add(draft.Section("resources"), start.Element("primitive", ("id", tag.Value)));
+        // Constraints do not depend on agents or parameters, so every primitive becomes a Dummy.
         var resources = draft.Section("resources");
         resources.Descendants(FileDraft.Parameters).Remove();
         foreach (var primitive in resources.Descendants("primitive"))
@@ -76,12 +78,17 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         return ImportedCluster.Read(("", new XElement("cib", configuration).ToString()), corosync: null);
     }
 
+    /// <summary>
+    /// Runs the command on a draft, imports the draft, and adds the resulting constraints to the file. Returns null on
+    /// success.
+    /// </summary>
     private EditFault? Translate(ref YamlMapping file)
     {
         var draft = new FileDraft(file, [Kind, .. Words], hasAll: true);
         try
         {
             var configuration = Complete(draft.Pcs, file);
+            // Remarks that the import makes even before the command has run are not about the command.
             var known = Import(configuration).Remarks.Select(each => each.What).ToHashSet();
             draft.Apply("constraint", (words, _) => new PcsConstraintCommands(words, draft.Pcs).Apply());
             var named = configuration.Part(Constraints).Elements().SelectMany(ClusterFiles.References);
@@ -95,8 +102,8 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
                 _notes.Add(remark.What);
             }
 
-            if (Words is ["add", ..] && Kind == "location" || Words.Any(word => word.Split('=') is ["id", _]))
-                _notes.Add("a constraint has no id; 'ocf constraint list' shows the words that name it");
+            var hasId = (Words is ["add", ..] && Kind == "location") || Words.Any(word => word.Split('=') is ["id", _]);
+            if (hasId) _notes.Add("a constraint has no id; 'ocf constraint list' shows the words that name it");
             return AddAll(ref file, ClusterWriter.Tree(imported.Cluster));
         }
         catch (CibFault fault)
@@ -109,9 +116,11 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         }
     }
 
+    /// <summary>Adds the imported constraints to the file. Returns null on success.</summary>
     /// <param name="imported">A cluster file whose constraints are those of the command.</param>
     private EditFault? AddAll(ref YamlMapping file, YamlMapping imported)
     {
+        // The import stores plain node scores with the resources, and not under 'constraints'.
         var scores = ConstraintTree.Describe(imported.Put(Constraints, null)).ToList();
         foreach (var score in scores)
             if (ConstraintTree.Add(ref file, score.Split(' ')) is { } fault)
@@ -120,6 +129,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         if (wanted is []) return scores is [] ? EditFault.Misread("this constrains nothing; check the sets") : null;
         var present = file.ItemsOf(Constraints).OfType<YamlMapping>().ToLookup(ConstraintTree.Name);
         var added = wanted.FindAll(each => !present[ConstraintTree.Name(each)].Any(each.ContentEquals));
+        // It is an error if a constraint exists with other settings, or if nothing is new and that is not tolerated.
         var existing = added.Find(each => present.Contains(ConstraintTree.Name(each)))
             ?? (added is [] && !MayExist ? wanted[0] : null);
         if (existing is not null)

@@ -5,8 +5,8 @@ namespace Ocf.Pacemaker;
 
 /// <summary>
 /// Applies a <c>pcs resource</c> command to a cluster file. The reader of pcs scripts runs the command on a draft of
-/// the resources that it names, and the differences are written back. Typed and imported commands therefore share one
-/// grammar, and the rest of the file keeps its text.
+/// the resources that it names, and the differences are written back. Interactive commands and imported scripts
+/// therefore share one grammar, and the rest of the file keeps its text.
 /// </summary>
 /// <param name="Words">The words after <c>pcs resource</c>, such as <c>group add web vip --before fs</c>.</param>
 internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, IResourceCreation
@@ -41,6 +41,7 @@ internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, 
         var operations = new OperationEdit(file, Operations, AdvisedTimeouts, _notes);
         try
         {
+            // A draft starts without operations, so a removal needs the existing ones to be copied in first.
             if (Words is ["op", "remove" or "delete", var name, ..] && draft.Find(name) is { } primitive)
                 primitive.Part("operations").Add(operations.Present(primitive));
             draft.Apply(

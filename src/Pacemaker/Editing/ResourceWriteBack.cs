@@ -22,6 +22,10 @@ internal sealed class ResourceWriteBack(
         "maintenance",
     ];
 
+    /// <summary>
+    /// Returns the updated file. Changed resources keep their position, new ones are appended, and references to
+    /// deleted ones are removed.
+    /// </summary>
     /// <exception cref="CibFault">The file cannot express the result.</exception>
     public YamlMapping Run()
     {
@@ -42,7 +46,7 @@ internal sealed class ResourceWriteBack(
         return isAnyGone ? DeleteResource.WithoutReferences(next, file) : next;
     }
 
-    /// <summary>Translates the spellings that Pacemaker accepts beside Ocf's.</summary>
+    /// <summary>Converts Pacemaker's alternative spellings of a meta attribute to those of a cluster file.</summary>
     private static (string Name, string Value) Normalise(string name, string value) => name switch
     {
         "master-max" => ("promoted-max", value),
@@ -62,14 +66,15 @@ internal sealed class ResourceWriteBack(
         {
             var own = group.Find(key) as YamlMapping;
             var name = own?.KeyOfNode(node.Value) ?? node.Value;
-            var sum = Score.Add(
-                Score.Parse(own?.TextOf(name) ?? "") ?? 0, Score.Parse((score as YamlScalar)?.Value ?? "") ?? 0);
-            group = group.Put(key, name, ScoreText.Write(sum));
+            var groupScore = Score.Parse(own?.TextOf(name) ?? "") ?? 0;
+            var memberScore = Score.Parse((score as YamlScalar)?.Value ?? "") ?? 0;
+            group = group.Put(key, name, ScoreText.Write(Score.Add(groupScore, memberScore)));
         }
 
         return group;
     }
 
+    /// <summary>Returns the entry for a top-level element. A clone and the resource in it share one entry.</summary>
     private YamlMapping WriteTop(XElement element)
     {
         if (IsResource(element)) return Write(element, isCloned: false);
@@ -103,7 +108,8 @@ internal sealed class ResourceWriteBack(
     }
 
     /// <summary>
-    /// A service has no parameters to check, so an attempt to change its agent would be taken as one.
+    /// Sets a parameter. Rejects <c>agent=…</c> on an existing system service: a service has no list of parameters to
+    /// check against, so this attempt to change the agent would silently be stored as a parameter.
     /// </summary>
     private static YamlMapping WithParameter(YamlMapping resource, string name, string value, bool isNew)
     {
@@ -123,7 +129,8 @@ internal sealed class ResourceWriteBack(
         List<YamlNode> members = [];
         foreach (var member in element.Elements("primitive").Select(each => Write(each, isCloned: false)))
         {
-            group = AddScores(AddScores(group, member, "prefer"), member, "avoid");
+            group = AddScores(group, member, "prefer");
+            group = AddScores(group, member, "avoid");
             members.Add(member.Put("prefer", null).Put("avoid", null));
         }
 
@@ -144,6 +151,10 @@ internal sealed class ResourceWriteBack(
         return resource;
     }
 
+    /// <summary>
+    /// Adds <c>on-fail=demote</c> to a resource that has just become promotable, if its agent needs that and the
+    /// monitor has only the default response. See <see cref="AgentNeeds"/>.
+    /// </summary>
     private YamlMapping WithNeedsOfAgent(YamlMapping resource, YamlMapping? previous)
     {
         var hasResponse = (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");

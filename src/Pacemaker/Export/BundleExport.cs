@@ -12,6 +12,7 @@ namespace Ocf.Pacemaker;
 internal sealed partial class BundleExport
 {
     private readonly UniqueClone _bundle;
+    /// <summary>The children of the <c>bundle</c> element: the container engine, the network and the storage.</summary>
     private readonly XElement[] _parts;
 
     private BundleExport(UniqueClone bundle, Resource engine)
@@ -45,11 +46,9 @@ internal sealed partial class BundleExport
         .. from first in cluster.Groups.Select(each => each.Instance).OfType<CloneInstance>()
            where first is { Number: 0, Owner: { IsBundle: true, Pattern.Members.Count: 1 } }
            let engine = first.Owner.Pattern.Members[0]
-           where engine.Agent is "ocf:heartbeat:podman" or "ocf:heartbeat:docker"
-               && engine.Id == $"{first.Owner.Id}-{engine.Agent.Split(':')[^1]}"
-               && engine.Parameters.Any(each => each.Key == "image")
-               && engine.Parameters.All(each => Leftovers.Matches("image allow_pull run_* mount_points", each.Key))
+           where IsExportableContainer(engine, first.Owner.Id)
            let export = new BundleExport(first.Owner, engine)
+           // Pacemaker would not expand a remaining placeholder, such as that of the instance number.
            where !export._parts.Any(part => part.DescendantsAndSelf().Attributes().Any(it => it.Value.Contains("${")))
            select export,
     ];
@@ -73,18 +72,35 @@ internal sealed partial class BundleExport
                 each.Value = Id;
     }
 
+    /// <summary>Whether a container has an agent, id and parameters that a Pacemaker bundle can express.</summary>
+    private static bool IsExportableContainer(Resource engine, string bundleId) =>
+        engine.Agent is "ocf:heartbeat:podman" or "ocf:heartbeat:docker"
+        && engine.Id == $"{bundleId}-{engine.Agent.Split(':')[^1]}"
+        && engine.Parameters.Any(each => each.Key == "image")
+        && engine.Parameters.All(each => Leftovers.Matches("image allow_pull run_* mount_points", each.Key));
+
+    /// <summary>Converts the parts of <c>HOST_PORT:CONTAINER_PORT</c> to a mapping of a port or range.</summary>
     private XElement Port(string[] parts, int number) => parts[0].Contains('-')
         ? Element("port-mapping", ("id", $"_{Id}-port-{number}"), ("range", parts[0]))
         : Element("port-mapping", ("id", $"_{Id}-port-{number}"), ("port", parts[0]), ("internal-port", parts[1]));
 
-    private XElement Folder(string[] parts, int number) => Element(
-        "storage-mapping", ("id", $"_{Id}-folder-{number}"),
-        parts[0].Split($"/{Id}-${{instance}}") is [var root, ""] ? ("source-dir-root", root) : ("source-dir", parts[0]),
-        ("target-dir", parts[1]), ("options", parts.ElementAtOrDefault(2)));
+    /// <summary>Converts the parts of <c>SOURCE:TARGET[:OPTIONS]</c> to a storage mapping.</summary>
+    private XElement Folder(string[] parts, int number)
+    {
+        // A source that ends in the replica's name is Pacemaker's per-replica directory under source-dir-root.
+        var source = parts[0].Split($"/{Id}-${{instance}}") is [var root, ""]
+            ? ("source-dir-root", root)
+            : ("source-dir", parts[0]);
+        return Element(
+            "storage-mapping", ("id", $"_{Id}-folder-{number}"), source, ("target-dir", parts[1]),
+            ("options", parts.ElementAtOrDefault(2)));
+    }
 
+    /// <summary>Creates an element with the attributes whose values are not empty.</summary>
     private static XElement Element(string name, params (string Key, string? Value)[] attributes) => new(
         name, attributes.Select(each => each.Value is [_, ..] value ? new XAttribute(each.Key, value) : null));
 
+    /// <summary>Splits <c>run_opts</c> into the network, ports (-p), volumes (-v) and remaining options.</summary>
     [GeneratedRegex(
         @"^(--net=(?<net>\S+) ?)?(-p (\$\{address\}:)?(?<port>[\d-]+:[\d-]+)( |$))*"
         + @"(-v (?<folder>/[^\s:]*(:[^\s:]+){1,2})( |$))*(?<rest>.*)", RegexOptions.Singleline)]

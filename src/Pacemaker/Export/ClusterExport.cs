@@ -12,6 +12,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class ClusterExport
 {
+    /// <summary>The cluster properties that only Ocf knows, separated by blanks. They are not exported.</summary>
     private const string OwnProperties =
         "client-sessions fence-loop-window fencing-disarmed impaired-node-waits initial-cluster-state routers "
         + "sick-node-handover";
@@ -72,10 +73,12 @@ internal sealed class ClusterExport
         Check(cib);
         return cib;
 
+        // A member's id is its Corosync node id, which starts at 1.
         static NodeDefinition Node(NodeDefinition node, Kernel.NodeId id) =>
             node.IsAttached ? node with { Kind = NodeKind.Remote } : node with { Id = $"{id.Index + 1}" };
     }
 
+    /// <summary>Returns the resource through which Pacemaker connects to a remote node.</summary>
     private static ResourceDefinition Connection(NodeConfiguration node) => new(ResourceKind.Primitive, node.Name)
     {
         Class = "ocf",

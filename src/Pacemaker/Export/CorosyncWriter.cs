@@ -44,6 +44,7 @@ internal static class CorosyncWriter
             lines.AddRange("last_man_standing: 1", Time("last_man_standing_window", window));
         if (quorum.Device is not { } device) return lines;
         var isLms = device.Algorithm == DeviceAlgorithm.Lms;
+        // With the last-man-standing algorithm, any one vote plus the device's votes must make a quorum.
         var votes = isLms ? cluster.MemberNodes.Select(id => cluster.Nodes[id.Index].Votes).Sum() - 1 : 1;
         lines.AddRange(Section("device",
         [
@@ -74,9 +75,13 @@ internal static class CorosyncWriter
     /// Wraps a command in <c>/bin/sh -c</c> where needed, because Corosync starts no shell and does not search the
     /// path.
     /// </summary>
-    private static string Command(string line) => line.StartsWith('/') && QuorumImport.ForShell(line) == line
-        ? line
-        : $"/bin/sh -c \"{line.Replace(@"\", @"\\").Replace("\"", "\\\"")}\"";
+    private static string Command(string line)
+    {
+        var needsNoShell = line.StartsWith('/') && QuorumImport.ForShell(line) == line;
+        if (needsNoShell) return line;
+        var escaped = line.Replace(@"\", @"\\").Replace("\"", "\\\"");
+        return $"/bin/sh -c \"{escaped}\"";
+    }
 
     private static string Time(string key, TimeSpan time) => $"{key}: {(long)time.TotalMilliseconds}";
 

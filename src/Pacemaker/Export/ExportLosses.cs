@@ -35,6 +35,7 @@ internal static class ExportLosses
         ("resources.*.watch.* resources.*.process.* properties.* timing.* components.*", "only Ocf has it"),
     ];
 
+    /// <summary>Returns one warning for each setting that the export loses, changes, or writes in vain.</summary>
     public static IEnumerable<string> Between(ClusterConfiguration cluster, ClusterConfiguration back)
     {
         var before = Meaning(cluster);
@@ -42,11 +43,12 @@ internal static class ExportLosses
         var lost = before.Except(after).ToLookup(each => each.Path);
         var added = after.Except(before).ToLookup(each => each.Path);
         foreach (var path in lost.Concat(added).Select(same => same.Key).Distinct().Order(StringComparer.Ordinal))
-            yield return (!added.Contains(path) ? $"{path}={Shown(lost[path])} is lost"
-                    : !lost.Contains(path) ? $"{path} becomes {Shown(added[path])}"
-                    : $"{path}={Shown(lost[path])} becomes {Shown(added[path])}")
-                + Reasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
-                    .FirstOrDefault();
+        {
+            var reason = Reasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
+                .FirstOrDefault();
+            yield return DescribeChange(path) + reason;
+        }
+
         // The following settings survive the round trip, but Pacemaker would not obey them.
         foreach (var each in before)
             if (ParameterName.IsFromFile(each.Path))
@@ -55,10 +57,18 @@ internal static class ExportLosses
                 yield return $"{each.Path}={each.Value} runs only under Ocf: choose another agent";
         if (cluster.Plugins is not null) yield return "plugins is lost: only Ocf has it";
 
+        string DescribeChange(string path)
+        {
+            if (!added.Contains(path)) return $"{path}={Shown(lost[path])} is lost";
+            if (!lost.Contains(path)) return $"{path} becomes {Shown(added[path])}";
+            return $"{path}={Shown(lost[path])} becomes {Shown(added[path])}";
+        }
+
         static string Shown(IEnumerable<Setting> same) =>
             string.Join(", ", same.Select(each => each.Shown.ReplaceLineEndings(" ")));
     }
 
+    /// <summary>Lists a cluster's settings so that equivalent spellings give equal entries.</summary>
     private static List<Setting> Meaning(ClusterConfiguration cluster) =>
     [
         .. SettingList.Of(cluster).All.Where(each => !Leftovers.Matches(Restated, each.Path)),
@@ -98,6 +108,7 @@ internal static class ExportLosses
         foreach (var same in input.Locations.GroupBy(each => $"constraints.location.{Sentence(each)}"))
         {
             var sum = same.Select(each => each.Rules is [var rule] ? rule.Score : each.Score).Aggregate(Score.Add);
+            // In a symmetric cluster, a score of zero for a node has no effect.
             if (sum != 0 || !cluster.Properties.SymmetricCluster || same.First().Node is null)
                 yield return (same.Key, ScoreText.Write(sum));
             foreach (var each in same.Where(each => each.Discovery != LocationConstraint.Always))
@@ -107,11 +118,16 @@ internal static class ExportLosses
         foreach (var it in input.TicketConstraints)
             yield return ($"constraints.ticket.{Subject(it.Role, it.Resource)} needs {it.Ticket}", it.LossPolicy);
         foreach (var it in input.Colocations)
+        {
+            var dependent = Subject(it.DependentRole, it.Dependent);
+            var primary = Subject(it.PrimaryRole, it.Primary);
+            var byAttribute = it.NodeAttribute is { } name ? $" by {name}" : "";
+            var influence = it.Influence == false ? " without influence" : "";
             yield return (
-                $"constraints.colocation.{Subject(it.DependentRole, it.Dependent)} with "
-                + Subject(it.PrimaryRole, it.Primary),
-                ScoreText.Write(it.Score) + (it.NodeAttribute is { } name ? $" by {name}" : "")
-                + (it.Influence == false ? " without influence" : ""));
+                $"constraints.colocation.{dependent} with " + primary,
+                ScoreText.Write(it.Score) + byAttribute + influence);
+        }
+
         foreach (var it in input.Orders)
             yield return (
                 $"constraints.order.{it.FirstAction} {string.Join(" or ", it.Firsts)} then {it.ThenAction} {it.Then}",
@@ -122,7 +138,11 @@ internal static class ExportLosses
             ? $"{Subject(location.Role, location.Resources[0])} if {RuleText.Write(rule)} {rule.ScoreAttribute}".Trim()
             : $"{Subject(location.Role, GroupOf(location.Resources[0]))} on {location.Node}";
 
-        string GroupOf(string id) => cluster.FindGroupWith(id) is >= 0 and var at ? cluster.Groups[at].Id : id;
+        string GroupOf(string id)
+        {
+            var index = cluster.FindGroupWith(id);
+            return index >= 0 ? cluster.Groups[index].Id : id;
+        }
     }
 
     private static string Subject(Role role, string id) => ConstraintImport.Word(role) + id;

@@ -22,14 +22,19 @@ internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> war
     /// Returns the cluster with valid ids for its fence devices and alerts. Pacemaker expects a fence_watchdog device
     /// to be named <c>watchdog</c>.
     /// </summary>
-    public ClusterConfiguration RenameDevicesAndAlerts() => cluster.WithDevices(device => device with
+    public ClusterConfiguration RenameDevicesAndAlerts()
     {
-        Id = Claim("fence device", device.Id, device.Agent == FencingDevice.WatchdogAgent ? "watchdog" : device.Id),
-    }) with
-    {
-        Alerts = [.. cluster.Alerts.Select(alert => alert with { Id = Claim("alert", alert.Id, alert.Id) })],
-    };
+        var renamed = cluster.WithDevices(device => device with
+        {
+            Id = Claim("fence device", device.Id, device.Agent == FencingDevice.WatchdogAgent ? "watchdog" : device.Id),
+        });
+        return renamed with
+        {
+            Alerts = [.. cluster.Alerts.Select(alert => alert with { Id = Claim("alert", alert.Id, alert.Id) })],
+        };
+    }
 
+    /// <summary>Renames the resources whose ids begin with a digit, and updates the constraints on them.</summary>
     public void RenameResources(XElement cib)
     {
         var references = cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.References)
@@ -44,6 +49,10 @@ internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> war
         }
     }
 
+    /// <summary>
+    /// Reserves and returns a valid, unused id, by prefixing <paramref name="wanted"/> with the first word of
+    /// <paramref name="kind"/> as often as needed. Warns if the result differs from <paramref name="name"/>.
+    /// </summary>
     private string Claim(string kind, string name, string wanted)
     {
         var id = wanted;

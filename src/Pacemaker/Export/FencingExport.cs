@@ -11,6 +11,7 @@ internal sealed class FencingExport(ClusterConfiguration given)
     /// <summary>The cluster, with the fence devices and levels that go into the CIB.</summary>
     public ClusterConfiguration Cluster { get; } = Adapt(given);
 
+    /// <summary>Returns the cluster options that Pacemaker needs for watchdog fencing.</summary>
     public IEnumerable<(string Name, string Value)> Options()
     {
         if (given.Fencing.Any(device => device.IsWatchdog)) yield return ("have-watchdog", "true");
@@ -23,13 +24,15 @@ internal sealed class FencingExport(ClusterConfiguration given)
     {
         if (given.Fencing.Where(each => each.IsWatchdog).MinBy(each => each.Timeout) is not { } device) return null;
         var disks = given.Fencing.Where(each => each.IsPoisonPill).Select(each => Parameter(each, "disk")).Distinct();
-        return (disks.Any() ? $"SBD_DEVICE={Quote(string.Join(';', disks))}\n" : "")
+        var diskLine = disks.Any() ? $"SBD_DEVICE={Quote(string.Join(';', disks))}\n" : "";
+        return diskLine
             + $"SBD_PACEMAKER=yes\nSBD_WATCHDOG_DEV={Quote(Parameter(device, "device") ?? "/dev/watchdog")}\n"
             + $"SBD_WATCHDOG_TIMEOUT={Seconds(device) / 2}\n";
     }
 
     public IEnumerable<string> Notes()
     {
+        // In 'sbd create', -1 is the watchdog timeout and -4 is msgwait, both in seconds.
         foreach (var pill in given.Fencing.Where(each => each.IsPoisonPill))
             yield return $"{pill.Id} became fence_sbd: once Ocf has stopped on all nodes, run "
                 + $"sbd -d {Quote(Parameter(pill, "disk") ?? "")} -1 {Seconds(pill) / 2} -4 {Seconds(pill)} create";
@@ -62,8 +65,9 @@ internal sealed class FencingExport(ClusterConfiguration given)
     }
 
     /// <summary>
-    /// Converts a watchdog or poison pill device to its SBD form. The timeout of fence_sbd exceeds msgwait by a fifth.
-    /// It is kept different from the default timeout, from which an import derives no msgwait.
+    /// Converts a watchdog or poison pill device to its SBD form. The pill's timeout becomes SBD's msgwait, and the
+    /// timeout of fence_sbd is 1.2 times that, rounded up. A second is added if the result equals the default fencing
+    /// timeout, because an import derives no msgwait from the default.
     /// </summary>
     private static FencingDevice ForSbd(FencingDevice device)
     {
@@ -79,6 +83,7 @@ internal sealed class FencingExport(ClusterConfiguration given)
         };
     }
 
+    /// <summary>Returns the timeout in whole seconds. It is at least 2, so that half of it is not zero.</summary>
     private static long Seconds(FencingDevice device) => Math.Max(2, (long)device.Timeout.TotalSeconds);
 
     private static string? Parameter(FencingDevice device, string name) =>

@@ -11,6 +11,7 @@ namespace Ocf.Pacemaker;
 internal static class ResourceExport
 {
     private const string Stickiness = "resource-stickiness";
+    /// <summary>How much a monitor's interval is increased if another operation has the same one.</summary>
     private const int StepMs = 1000;
 
     public static SchedulerInput Of(ClusterConfiguration cluster)
@@ -89,6 +90,7 @@ internal static class ResourceExport
         var plain = new RecurringMonitor(resource.Monitor, resource.MonitorTimeout);
         var probe = Monitor(resource, plain, intervalMs: 0, Role.Unknown);
         if (resource.CloneOptions is { Notifies: true }) all.Add(probe with { Name = "notify", OnFail = null });
+        // Without a recurring monitor, one with the interval zero carries the monitor's timeout.
         if (resource.Monitor == TimeSpan.Zero) all.Add(probe);
         foreach (var monitor in resource.Watch.Monitors.Prepend(plain).Where(each => each.Interval > TimeSpan.Zero))
         foreach (var role in RolesOf(monitor, resource))
@@ -106,19 +108,20 @@ internal static class ResourceExport
     /// Returns the roles for which a monitor is exported. In Pacemaker, a monitor without a role does not cover a
     /// promoted instance.
     /// </summary>
-    private static Role[] RolesOf(RecurringMonitor monitor, Resource resource) =>
-        monitor.Role != MonitorRole.Started ? [Enum.Parse<Role>($"{monitor.Role}")]
-        : resource.IsPromotable ? [Role.Unknown, Role.Promoted]
-        : [Role.Unknown];
+    private static Role[] RolesOf(RecurringMonitor monitor, Resource resource)
+    {
+        if (monitor.Role != MonitorRole.Started) return [Enum.Parse<Role>($"{monitor.Role}")];
+        return resource.IsPromotable ? [Role.Unknown, Role.Promoted] : [Role.Unknown];
+    }
 
     private static OperationDefinition Monitor(Resource resource, RecurringMonitor monitor, long intervalMs, Role role)
     {
         var response = resource.OnFail.Monitor;
         var grace = intervalMs > 0 ? resource.Watch.StartGrace : default;
         var isDefault = response == OnFail.Restart || (response == OnFail.Demote && role != Role.Promoted);
+        var onFailText = isDefault ? null : $"{response}".ToLowerInvariant();
         return new OperationDefinition(
-            Id: "", "monitor", intervalMs, role, Enabled: true, isDefault ? null : $"{response}".ToLowerInvariant(),
-            ExportedCluster.Text(monitor.Timeout),
+            Id: "", "monitor", intervalMs, role, Enabled: true, onFailText, ExportedCluster.Text(monitor.Timeout),
             grace == TimeSpan.Zero ? [] : [ExportedCluster.Block([("start-delay", ExportedCluster.Text(grace))])])
         {
             Parameters = monitor.Depth == 0 ? [] : [ExportedCluster.Block([("OCF_CHECK_LEVEL", $"{monitor.Depth}")])],

@@ -4,7 +4,10 @@ using static Ocf.Pacemaker.ClusterFiles;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Finds the XML from which a part of the typed model was read.</summary>
+/// <summary>
+/// Finds the XML from which a part of the typed model was read, so that a mistake in the model can be reported with its
+/// line and column.
+/// </summary>
 internal sealed class CibPlaces
 {
     private readonly ClusterFiles _files;
@@ -27,7 +30,8 @@ internal sealed class CibPlaces
     public Finding Locate(Mistake mistake)
     {
         var element = ElementOf(mistake.Site) ?? _files.Whole;
-        var place = (mistake.Site.Attribute is { } name ? element.Attribute(name) : null) ?? (XObject)element;
+        var attribute = mistake.Site.Attribute is { } name ? element.Attribute(name) : null;
+        var place = attribute ?? (XObject)element;
         return mistake.IsError
             ? Finding.Error(place, mistake.Problem, mistake.Remedy)
             : Finding.Warning(place, mistake.Problem, mistake.Remedy);
@@ -52,7 +56,10 @@ internal sealed class CibPlaces
     private XElement? PairOf(XElement resource, string kind, string name) =>
         _files.Pairs(resource, kind).FirstOrDefault(pair => Text(pair, "name") == name);
 
-    /// <summary>An operation may lack an id, or be defined in another resource and referred to by id-ref.</summary>
+    /// <summary>
+    /// Finds an operation's element. The search starts at the operation's position, because operations may lack ids.
+    /// It falls back to the whole file, because an operation may belong to another resource and be used by id-ref.
+    /// </summary>
     private XElement? ElementOf(OperationDefinition operation, ModelResource resource, XElement element)
     {
         var earlier = resource.Definition.Operations.TakeWhile(each => !ReferenceEquals(each, operation)).Count();

@@ -61,6 +61,7 @@ internal sealed class ClusterFiles
     /// <summary>What a constraint may name: resources, templates and tags.</summary>
     public IEnumerable<string> Names => _named.Keys;
 
+    /// <summary>The <c>configuration</c> element, or an empty one if the CIB has none.</summary>
     public XElement Whole => _configuration ?? new XElement("configuration");
 
     public static string IdOf(XElement element) => Text(element, "id");
@@ -74,10 +75,14 @@ internal sealed class ClusterFiles
         _tools.Nearest(word, known) is { } near ? $"did you mean '{near}'?" : null;
 
     /// <summary>Returns the resources that a name in a constraint stands for, expanding a tag or template.</summary>
-    public IEnumerable<string> ResourcesOf(string name) => Find(name) is not { } named ? []
-        : named.Name.LocalName == "tag" ? named.Elements("obj_ref").Select(IdOf)
-        : named.Name.LocalName == "template" ? Primitives.Where(each => Text(each, "template") == name).Select(IdOf)
-        : [name];
+    public IEnumerable<string> ResourcesOf(string name)
+    {
+        if (Find(name) is not { } named) return [];
+        if (named.Name.LocalName == "tag") return named.Elements("obj_ref").Select(IdOf);
+        if (named.Name.LocalName == "template")
+            return Primitives.Where(each => Text(each, "template") == name).Select(IdOf);
+        return [name];
+    }
 
     /// <summary>Returns the XML attributes in which a constraint names resources.</summary>
     public static IEnumerable<XAttribute> References(XElement constraint) => constraint.Attributes()
@@ -106,10 +111,14 @@ internal sealed class ClusterFiles
     /// Returns a meta attribute from the resource, its template, its containers or the resource defaults, in that
     /// order.
     /// </summary>
-    public string? Meta(XElement resource, string name) => Setting(resource, "meta_attributes", name)
-        ?? (resource.Parent is { } outer && Kinds.Contains(outer.Name.LocalName) ? Meta(outer, name) : null)
-        ?? _configuration?.Element("rsc_defaults")?.Descendants("nvpair")
+    public string? Meta(XElement resource, string name)
+    {
+        if (Setting(resource, "meta_attributes", name) is { } value) return value;
+        if (resource.Parent is { } outer && Kinds.Contains(outer.Name.LocalName) && Meta(outer, name) is { } inherited)
+            return inherited;
+        return _configuration?.Element("rsc_defaults")?.Descendants("nvpair")
             .Where(pair => Text(pair, "name") == name).Select(pair => Text(pair, "value")).FirstOrDefault();
+    }
 
     public string? Parameter(XElement resource, string name) => Setting(resource, "instance_attributes", name);
 
@@ -120,8 +129,12 @@ internal sealed class ClusterFiles
     public IEnumerable<XElement> Operations(XElement resource) => resource.Elements("operations")
         .Concat(Template(resource)?.Elements("operations") ?? []).Elements("op");
 
-    public string TypeOf(XElement primitive) => Text(primitive, "type") is { Length: > 0 } type ? type
-        : Template(primitive) is { } template ? Text(template, "type") : "";
+    /// <summary>Returns the agent type of a primitive or else of its template, or an empty string.</summary>
+    public string TypeOf(XElement primitive)
+    {
+        if (Text(primitive, "type") is { Length: > 0 } type) return type;
+        return Template(primitive) is { } template ? Text(template, "type") : "";
+    }
 
     /// <summary>
     /// Returns the clone that contains a resource, or the resource itself if it is a clone. Returns null otherwise.

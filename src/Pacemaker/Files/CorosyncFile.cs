@@ -1,7 +1,8 @@
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// A <c>corosync.conf</c>: sections in braces, with keys and values in them. Each section knows its line.
+/// A parsed <c>corosync.conf</c>, as a flat list of its sections with their keys, values and line numbers. The first
+/// section stands for the top level of the file.
 /// </summary>
 internal sealed class CorosyncFile
 {

@@ -7,9 +7,10 @@ namespace Ocf.Pacemaker;
 /// <param name="File">The file, as the caller has named it.</param>
 /// <param name="Kind">The kind of mistake, such as <c>unknown-resource</c>.</param>
 /// <param name="IsError">
-/// True if part of the configuration cannot work. False for a warning: the configuration works until the day that this
-/// part is needed.
+/// True if part of the configuration cannot work. False for a warning: the configuration works for now, but will fail
+/// when the affected part is needed.
 /// </param>
+/// <param name="Cure">The remedy: what to change.</param>
 public sealed record Finding(
     string File, int Line, int Column, string Kind, bool IsError, string Problem, string Cure)
 {

@@ -4,9 +4,10 @@ using static Ocf.Pacemaker.ImportImpact;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates <c>&lt;alerts&gt;</c>.</summary>
+/// <summary>Translates the <c>&lt;alerts&gt;</c> of a CIB into Ocf's alerts, and reports what it leaves out.</summary>
 internal sealed class AlertImport(ImportLedger ledger)
 {
+    /// <summary>Patterns of the node attributes that Pacemaker sets and Ocf does not.</summary>
     private const string PacemakersOwn = "shutdown terminate fail-count-* last-failure-*";
 
     private readonly List<Alert> _alerts = [];
@@ -17,9 +18,7 @@ internal sealed class AlertImport(ImportLedger ledger)
         {
             var element = each.Settings.Element;
             var alert = Translate(each);
-            var obstacle = alert.Path is not ['/', ..] ? "its path is not absolute"
-                : _alerts.Exists(other => other.Id == alert.Id) ? "another alert has that name"
-                : AlertsText.ExceededLimit(alert, _alerts);
+            var obstacle = FindObstacle(alert);
             if (obstacle is not null)
             {
                 ledger.Omit(element, Operation, $"the alert {element.Id} is left out: {obstacle}");
@@ -40,6 +39,14 @@ internal sealed class AlertImport(ImportLedger ledger)
                 "alert agents run as the user ocf-monitor, not hacluster: enable the service ocf-monitor on each node, "
                 + "and check with 'ocf alert test'");
         return _alerts;
+    }
+
+    /// <summary>Returns the reason why an alert cannot be imported, or null if it can.</summary>
+    private string? FindObstacle(Alert alert)
+    {
+        if (alert.Path is not ['/', ..]) return "its path is not absolute";
+        if (_alerts.Exists(other => other.Id == alert.Id)) return "another alert has that name";
+        return AlertsText.ExceededLimit(alert, _alerts);
     }
 
     private Alert Translate(CibAlert alert)

@@ -30,6 +30,7 @@ internal sealed class Attributes
         {
             if (block.Rule is not null && !IsStatic(block.Rule)) continue;
             List<CibElement> sources = ledger.ElementOf(block) is { } set ? AttributeReader.PairsOf(set) : [];
+            // The pairs of a set whose rule does not match this object have no effect on it.
             if (block.Rule is not null && !context.Holds(block.Rule)) sources.ForEach(ledger.Override);
             else _pairs.AddRange(block.Values.Select((it, i) => (it.Key, it.Value, sources.ElementAtOrDefault(i))));
         }
@@ -43,10 +44,11 @@ internal sealed class Attributes
     /// <summary>
     /// Infers a setting's impact from its name, because cluster properties have no section that shows what they affect.
     /// </summary>
-    public static ImportImpact ImpactOf(string name, ImportImpact otherwise) =>
-        Leftovers.Matches("stonith-* *fencing*", name) ? ImportImpact.Fencing
-        : name == "no-quorum-policy" ? ImportImpact.Quorum
-        : otherwise;
+    public static ImportImpact ImpactOf(string name, ImportImpact otherwise)
+    {
+        if (Leftovers.Matches("stonith-* *fencing*", name)) return ImportImpact.Fencing;
+        return name == "no-quorum-policy" ? ImportImpact.Quorum : otherwise;
+    }
 
     /// <summary>Returns a value without marking it as consumed.</summary>
     /// <param name="name">
@@ -54,12 +56,21 @@ internal sealed class Attributes
     /// </param>
     public string? Peek(string name) => Find(name).FirstOrDefault().Value;
 
+    /// <summary>
+    /// Returns the value with the highest precedence and marks it as translated. Other pairs with this name are marked
+    /// as overridden. Returns null if the value is missing or is Pacemaker's <c>#default</c>.
+    /// </summary>
     public string? Consume(string name)
     {
         foreach (var (index, pair) in Find(name).Index())
-            if (pair.Source is { } source && index == 0) _ledger.Consume(source);
-            else if (pair.Source is not null) _ledger.Override(pair.Source);
-        return Peek(name) is not "#default" and var value ? value : null;
+        {
+            if (pair.Source is not { } source) continue;
+            if (index == 0) _ledger.Consume(source);
+            else _ledger.Override(source);
+        }
+
+        var value = Peek(name);
+        return value == "#default" ? null : value;
     }
 
     /// <summary>
@@ -88,6 +99,7 @@ internal sealed class Attributes
 
     public TimeSpan Time(string name) => Consume(name, CibValue.Time) ?? TimeSpan.Zero;
 
+    /// <summary>Consumes an integer and clamps it to a range. Adds a remark if that changes the value.</summary>
     public int Number(string name, int otherwise, int least, int most, ImportImpact? impact = null)
     {
         var given = Consume(name, text => CibValue.Count(text) ?? CibValue.Score(text)) ?? otherwise;
@@ -149,6 +161,7 @@ internal sealed class Attributes
     private IEnumerable<(string Name, string Value, CibElement? Source)> Find(string name) =>
         _pairs.Count == 0 ? [] : name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
 
+    /// <summary>Whether a rule tests only agents and operations, so that the import can evaluate it once.</summary>
     private static bool IsStatic(Rule rule) => rule.Conditions.All(
         each => each is AgentCondition or OperationCondition || (each is NestedCondition(var it) && IsStatic(it)));
 
@@ -157,6 +170,7 @@ internal sealed class Attributes
     {
         FlagType => CibValue.Flag(text),
         ScoreType => CibValue.Score(text),
+        // INFINITY becomes zero, which means no limit.
         LimitType => CibValue.Score(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null,
         DurationType => CibValue.Time(text),
         IChoiceType choice =>

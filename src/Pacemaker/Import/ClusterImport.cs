@@ -12,6 +12,7 @@ namespace Ocf.Pacemaker;
 internal sealed class ClusterImport(
     SchedulerInput input, CibTree tree, CorosyncFile? corosync, CorosyncSection sbd, ImportLedger ledger)
 {
+    /// <summary>The id of the property set that Pacemaker's tools write to.</summary>
     public const string Bootstrap = "cib-bootstrap-options";
 
     // The defaults of corosync.conf(5), version 3.1.
@@ -29,7 +30,10 @@ internal sealed class ClusterImport(
         ledger, input.Options.Where(set => set.Id == Bootstrap).ToList(),
         input.Options.Where(set => set.Id != Bootstrap).ToList());
 
-    /// <summary>See <see cref="ImportedCluster.Names"/>; complete once the cluster is made.</summary>
+    /// <summary>
+    /// Maps Pacemaker's names of resources and nodes to Ocf's. It is filled by <see cref="Make"/>. See
+    /// <see cref="ImportedCluster.Names"/>.
+    /// </summary>
     public Dictionary<string, string> Names { get; } = [];
 
     public IReadOnlyDictionary<string, uint> CorosyncIds => _nodes.CorosyncIds;
@@ -48,6 +52,7 @@ internal sealed class ClusterImport(
         foreach (var (id, plain) in resources.Names) Names[id] = plain;
         foreach (var (previous, node) in _nodes.PacemakerNames.Zip(_nodes.All)) Names[previous] = node.Name;
         var quorum = corosync is null ? AssumedQuorum(members) : new QuorumImport(corosync, members, ledger).Make();
+        // The old option with the expected votes needs no remark if it agrees with the imported nodes.
         if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Consume(ExpectedVotes);
         var cluster = new ClusterConfiguration(
             name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
@@ -100,10 +105,7 @@ internal sealed class ClusterImport(
     /// </summary>
     private QuorumOptions AssumedQuorum(List<NodeConfiguration> members)
     {
-        var (quorum, words) = members.Count != 2 ? (new QuorumOptions(), "one vote for each node")
-            : SbdImport.IsDiskless(_options) && input.Resources.All(each => !SbdImport.HasDisk(each))
-                ? (new QuorumOptions { AutoTieBreaker = new([WitnessOptions.Lowest]) }, "auto_tie_breaker")
-                : (QuorumOptions.Exactly(twoNode: true, waitForAll: true), "two_node");
+        var (quorum, words) = GuessQuorum(members.Count);
         ledger.Assume(
             source: null, ImportImpact.Quorum,
             $"without corosync.conf the import assumes {words}, no quorum device and Corosync's default token; give "
@@ -111,6 +113,18 @@ internal sealed class ClusterImport(
         return quorum;
     }
 
+    private (QuorumOptions Quorum, string Description) GuessQuorum(int memberCount)
+    {
+        if (memberCount != 2) return (new QuorumOptions(), "one vote for each node");
+        var isDisklessSbd = SbdImport.IsDiskless(_options) && input.Resources.All(each => !SbdImport.HasDisk(each));
+        return isDisklessSbd
+            ? (new QuorumOptions { AutoTieBreaker = new([WitnessOptions.Lowest]) }, "auto_tie_breaker")
+            : (QuorumOptions.Exactly(twoNode: true, waitForAll: true), "two_node");
+    }
+
+    /// <summary>
+    /// Imports the totem timing. Corosync adds <c>token_coefficient</c> to the token for each node beyond two.
+    /// </summary>
     private TimingOptions Timing(int listedNodes)
     {
         var coefficient = _totem.ConsumeNumber("token_coefficient") ?? DefaultCoefficientMs;

@@ -26,6 +26,7 @@ internal sealed class ConstraintImport(
 
     public IReadOnlyList<OrderConstraint> Orders => _orders;
 
+    /// <summary>Imports a location, once for each resource that it names.</summary>
     public void Add(LocationConstraint location)
     {
         foreach (var id in Resolve(location.Resources).DefaultIfEmpty(""))
@@ -80,6 +81,7 @@ internal sealed class ConstraintImport(
         if (all.TrueForAll(each => each.Node is null && !MaySkipProbes(each))
             && RuleImport.NoneOf(all.SelectMany(each => each.Rules)) is { } ban)
         {
+            // The ban covers all exclusive locations of the resource, so only the first one adds it.
             if (all[0].Id == location.Id)
                 AddRule(location with { Role = Role.Unknown, Discovery = LocationConstraint.Always }, ban);
         }
@@ -106,12 +108,18 @@ internal sealed class ConstraintImport(
     /// Whether the location's <c>resource-discovery</c> can be kept. A node probes all members of a group or none, so a
     /// rule must name the whole group.
     /// </summary>
-    private bool MaySkipProbes(LocationConstraint location) =>
-        location.Role <= Role.Started
-        && location.Rules.All(rule => rule.Role <= Role.Started && FixedFacts.Decide(rule))
-        && (location.Node is not null || location.Resources.All(id => GroupOf(id)?.Id == resources.NameOf(id)))
-        && (location.Discovery == LocationConstraint.Exclusive || location.Rules.Select(rule => rule.Score)
-            .DefaultIfEmpty(location.Score).Max() <= Score.MinusInfinity);
+    private bool MaySkipProbes(LocationConstraint location)
+    {
+        if (IsCloneRole(location.Role)) return false;
+        if (!location.Rules.All(rule => !IsCloneRole(rule.Role) && FixedFacts.Decide(rule))) return false;
+        var namesNodeOrWholeGroups = location.Node is not null
+            || location.Resources.All(id => GroupOf(id)?.Id == resources.NameOf(id));
+        if (!namesNodeOrWholeGroups) return false;
+        if (location.Discovery == LocationConstraint.Exclusive) return true;
+        // Otherwise the location must be a ban, so that the resource never runs where it is not probed.
+        var highestScore = location.Rules.Select(rule => rule.Score).DefaultIfEmpty(location.Score).Max();
+        return highestScore <= Score.MinusInfinity;
+    }
 
     /// <summary>
     /// Imports a location for one node. A plain score is added to the group's scores. In an opt-in cluster a score of
@@ -121,11 +129,11 @@ internal sealed class ConstraintImport(
     {
         var name = nodes.All[node].Name;
         var sum = Score.Add(group.Scores[node], location.Score);
-        var role = location.Role > Role.Started ? location.Role : Role.Unknown;
-        if (role == Role.Unknown && location.Discovery == LocationConstraint.Always && (isSymmetric || sum != 0)
-            && group.Scores is int[] scores)
-            scores[node] = sum;
-        else if (PartsOf(group.Id, role > Role.Started) is not { } parts) LeaveOut(location.Id, location.Resources);
+        var role = IsCloneRole(location.Role) ? location.Role : Role.Unknown;
+        var isPlainScore = role == Role.Unknown && location.Discovery == LocationConstraint.Always
+            && (isSymmetric || sum != 0);
+        if (isPlainScore && group.Scores is int[] scores) scores[node] = sum;
+        else if (PartsOf(group.Id, IsCloneRole(role)) is not { } parts) LeaveOut(location.Id, location.Resources);
         else
             _locations.AddRange(parts.Select(part => location with
             {
@@ -139,9 +147,10 @@ internal sealed class ConstraintImport(
         rule = RuleImport.Renamed(rule, nodes);
         foreach (var name in RuleImport.UnknownIn(rule))
             ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} asks for {name}, which no node has here");
+        // Only a rule that can be written to a cluster file and read back is supported.
         if (RuleText.Write(rule) is not { } text || RuleText.Read([text]) is null)
             Report(location.Id, "a rule can only test the date, or compare a node attribute with one word");
-        else if (PartsOf(resources.NameOf(location.Resources[0]), role > Role.Started) is not { } parts)
+        else if (PartsOf(resources.NameOf(location.Resources[0]), IsCloneRole(role)) is not { } parts)
             LeaveOut(location.Id, location.Resources);
         else
             _locations.AddRange(parts.Select(name => location with
@@ -165,6 +174,7 @@ internal sealed class ConstraintImport(
         {
             var ids = Resolve(set.Resources);
             var inner = pair with { DependentRole = set.Role, PrimaryRole = set.Role, Score = set.Score ?? pair.Score };
+            // With a negative score, a resource avoids all earlier ones, and not only its predecessor.
             for (var i = 1; i < ids.Length; i++) AddPairs(inner, [ids[i]], inner.Score < 0 ? ids[..i] : [ids[i - 1]]);
         }
 
@@ -174,10 +184,12 @@ internal sealed class ConstraintImport(
 
     public void Add(TicketConstraint ticket)
     {
-        foreach (var set in ticket.Sets.DefaultIfEmpty(
-            new([ticket.Resource], Sequential: false, RequireAll: true, Action: null, ticket.Role, Score: null)))
+        // A constraint without sets is treated as a set of one resource.
+        var singleResourceSet = new ResourceSet(
+            [ticket.Resource], Sequential: false, RequireAll: true, Action: null, ticket.Role, Score: null);
+        foreach (var set in ticket.Sets.DefaultIfEmpty(singleResourceSet))
         foreach (var id in Resolve(set.Resources))
-            if (PartsOf(resources.NameOf(id), set.Role > Role.Started) is not { } parts) LeaveOut(ticket.Id, id);
+            if (PartsOf(resources.NameOf(id), IsCloneRole(set.Role)) is not { } parts) LeaveOut(ticket.Id, id);
             else
                 _tickets.AddRange(parts.Select(name => ticket with
                 {
@@ -185,6 +197,10 @@ internal sealed class ConstraintImport(
                 }));
     }
 
+    /// <summary>
+    /// Imports an order. In a sequential set each resource follows the one before it, and each set follows the
+    /// previous set.
+    /// </summary>
     public void Add(OrderConstraint order)
     {
         if (order.Sets.Count == 0) AddPairs(order, Resolve([order.First]), Resolve([order.Then]));
@@ -206,8 +222,10 @@ internal sealed class ConstraintImport(
     private string[] Resolve(IEnumerable<string> ids) =>
         [.. ids.SelectMany(id => input.Tags.FirstOrDefault(tag => tag.Key == id).Value ?? [id])];
 
+    /// <summary>Returns the first resource of a sequential set, or all resources of any other set.</summary>
     private string[] Head(ResourceSet set) => [.. Resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
 
+    /// <summary>Returns the last resource of a sequential set, or all resources of any other set.</summary>
     private string[] Tail(ResourceSet set) => [.. Resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
 
     private void AddPairs(ColocationConstraint pair, string[] dependents, string[] primaries)
@@ -219,12 +237,18 @@ internal sealed class ConstraintImport(
 
     private void AddPairs(OrderConstraint pair, string[] earlier, string[] later)
     {
-        foreach (var then in pair.RequireAll ? [] : later) AddAfterAny(pair, earlier, then);
-        foreach (var first in pair.RequireAll ? earlier : [])
+        if (!pair.RequireAll)
+        {
+            foreach (var then in later) AddAfterAny(pair, earlier, then);
+            return;
+        }
+
+        foreach (var first in earlier)
         foreach (var then in later)
             AddPair(pair with { First = first, Then = then });
     }
 
+    /// <summary>Adds an order in which <paramref name="later"/> waits for any one of the earlier resources.</summary>
     private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
     {
         var firsts = Array.ConvertAll(earlier, id => SubjectsOf(id, IsRoleAction(order.FirstAction)));
@@ -246,10 +270,11 @@ internal sealed class ConstraintImport(
 
     private void AddPair(ColocationConstraint pair)
     {
-        if (SubjectsOf(pair.Dependent, pair.DependentRole > Role.Started) is not { } dependents
-            || SubjectsOf(pair.Primary, pair.PrimaryRole > Role.Started) is not { } primaries)
+        if (SubjectsOf(pair.Dependent, IsCloneRole(pair.DependentRole)) is not { } dependents
+            || SubjectsOf(pair.Primary, IsCloneRole(pair.PrimaryRole)) is not { } primaries)
             LeaveOut(pair.Id, pair.Dependent, pair.Primary);
         else if (dependents.Intersect(primaries).Any()) Report(pair.Id, "both sides are the same resource here");
+        // Pacemaker would place the dependent with any instance, whereas the expanded pairs would demand all of them.
         else if (pair.Score > 0 && primaries is [var (one, _), _, ..])
             Report(pair.Id, $"write it for one instance here, such as {one}");
         else
@@ -291,25 +316,36 @@ internal sealed class ConstraintImport(
     /// Returns the instances of a globally unique clone or bundle, or else the resource itself. Returns null if the
     /// resource was left out or lacks the needed roles.
     /// </summary>
-    private string[]? PartsOf(string? name, bool needsRoles) => name is null ? null : resources.UniqueOf(name) switch
+    private string[]? PartsOf(string? name, bool needsRoles)
     {
-        null when needsRoles && resources.GroupWith(name)?.IsPromotable != true => null,
-        null => [name],
-        { PromotedMax: 0 } when needsRoles => null,
-        var clone => [.. resources.Groups.Where(group => group.Instance?.Owner == clone).Select(group => group.Id)],
-    };
+        if (name is null) return null;
+        if (resources.UniqueOf(name) is not { } clone)
+        {
+            if (needsRoles && resources.GroupWith(name)?.IsPromotable != true) return null;
+            return [name];
+        }
+
+        if (needsRoles && clone.PromotedMax == 0) return null;
+        return [.. resources.Groups.Where(group => group.Instance?.Owner == clone).Select(group => group.Id)];
+    }
 
     /// <summary>
     /// Returns the resources for one side of a colocation or order. A role there refers to any instance, so the first
     /// instance represents them all.
     /// </summary>
-    private (string Id, string Name)[]? SubjectsOf(string id, bool needsRoles) =>
-        resources.NameOf(id) is not { } name || PartsOf(name, needsRoles) is not { } parts ? null
-        : needsRoles ? [(parts[0], name)]
-        : Array.ConvertAll(parts, part => (part, part));
+    private (string Id, string Name)[]? SubjectsOf(string id, bool needsRoles)
+    {
+        if (resources.NameOf(id) is not { } name || PartsOf(name, needsRoles) is not { } parts) return null;
+        if (needsRoles) return [(parts[0], name)];
+        return Array.ConvertAll(parts, part => (part, part));
+    }
+
+    /// <summary>Whether a role is Promoted or Unpromoted, which only a promotable clone has.</summary>
+    private static bool IsCloneRole(Role role) => role > Role.Started;
 
     private static bool IsRoleAction(string action) => action is "promote" or "demote";
 
+    /// <summary>Returns "promoted " or "unpromoted " for a constraint's name, and nothing for other roles.</summary>
     public static string Word(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";
 

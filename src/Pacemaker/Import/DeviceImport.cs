@@ -7,8 +7,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates a resource of the class <c>stonith</c> into a fence device, by pacemaker-fenced(7).</summary>
-/// <param name="path">The resource, and the group and clone around it.</param>
+/// <summary>
+/// Translates a resource of the class <c>stonith</c> into a fence device, as pacemaker-fenced(7) describes its options.
+/// </summary>
+/// <param name="path">The resource first, followed by the group and the clone that contain it, if any.</param>
 internal sealed class DeviceImport(
     ResourceDefinition[] path, NodeImport nodes, ClusterConfiguration cluster, ImportLedger ledger)
 {
@@ -28,6 +30,7 @@ internal sealed class DeviceImport(
     private readonly Attributes _parameters =
         new(ledger, path.Select(each => each.Parameters)) { Impact = ImportImpact.Fencing };
 
+    /// <summary>Returns true for a reboot, false for a power-off, and null for any other action.</summary>
     public static bool? IsReboot(string action) => action.ToLowerInvariant() switch
     {
         "reboot" => true,
@@ -61,8 +64,10 @@ internal sealed class DeviceImport(
                 + "but does not keep a node without quorum from fencing itself");
         var map = HostMap.Read(_parameters.Consume(HostMap.Parameter) ?? "");
         if (_legacy is not null) map = [.. _legacy.HostsIn(_parameters), .. map];
-        device = WithAction(device with { Parameters = device.IsWatchdog ? [] : Parameters(device) }, reboots);
-        device = WithDelays(device with { Targets = Targets(device, map, likelyTarget) });
+        device = device with { Parameters = device.IsWatchdog ? [] : Parameters(device) };
+        device = WithAction(device, reboots);
+        device = device with { Targets = Targets(device, map, likelyTarget) };
+        device = WithDelays(device);
         return device.IsWatchdog ? sbd.Complete(device, path[0], _parameters) : WithPlugs(device, map);
     }
 
@@ -72,6 +77,10 @@ internal sealed class DeviceImport(
         return null;
     }
 
+    /// <summary>
+    /// Consumes and returns the parameters that stay with the device. The host map and a standard reboot action are
+    /// imported separately, and the agent parameters of a legacy agent are translated.
+    /// </summary>
     private List<KeyValuePair<string, string>> Parameters(FencingDevice device)
     {
         var rules = new FenceParameters(device);
@@ -111,6 +120,7 @@ internal sealed class DeviceImport(
         };
     }
 
+    /// <summary>Determines which nodes the device can fence, from its host list and host map.</summary>
     private NodeSet Targets(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map, NodeSet likely)
     {
         var listed = (_parameters.Consume(HostList) ?? "")
@@ -118,6 +128,7 @@ internal sealed class DeviceImport(
         string[] named = [.. listed.Concat(map.Select(entry => entry.Node))];
         foreach (var name in named.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
+        // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
         var fencesAll = _parameters.Consume<bool>(
             "pcmk_host_check", it => it is "none" or "status" or "static-list" or "dynamic-list" ? it == "none" : null);
         var plug = new FenceParameters(device).FixedPlug;
@@ -135,11 +146,8 @@ internal sealed class DeviceImport(
         if (named.Length > 0) return targets;
         if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
         // Limit the targets, because for any other node the device would confirm a fencing that did not happen.
-        ledger.Assume(
-            _id, ImportImpact.Fencing,
-            $"{_id} switches one machine and does not name its node: " + (likely.IsEmpty
-                ? "write that into 'targets'"
-                : $"check that it is {nodes.NameOf(likely.Lowest)}"));
+        var remedy = likely.IsEmpty ? "write that into 'targets'" : $"check that it is {nodes.NameOf(likely.Lowest)}";
+        ledger.Assume(_id, ImportImpact.Fencing, $"{_id} switches one machine and does not name its node: " + remedy);
         return likely;
     }
 
@@ -152,6 +160,7 @@ internal sealed class DeviceImport(
         var byTarget = new TimeSpan[nodes.All.Count];
         var most = _parameters.Time("pcmk_delay_max");
         var text = _parameters.Consume(DelayBase) ?? "0";
+        // The value is either a map from nodes to delays, or one delay for all targets, which gets the empty name.
         foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
         {
             var targets = name == "" ? device.Targets : device.Targets & nodes.FindAll([name]);
@@ -161,6 +170,7 @@ internal sealed class DeviceImport(
             else _parameters.Remark(DelayBase, ImportImpact.Fencing, "has an unknown node or time, which is left out");
         }
 
+        // A plain delay is equivalent if each node would wait equally long for all of its targets.
         var byNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => byTarget[each.Index]).Distinct());
         return byNode.All(delays => delays.Count() <= 1)
             ? device with { DelayMax = most, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }
@@ -172,13 +182,16 @@ internal sealed class DeviceImport(
     /// </summary>
     private FencingDevice WithPlugs(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map)
     {
+        // Without a fixed key, fence_scsi gets each node's reservation key through the host map.
         var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
             && _parameters.Peek("pcmk_host_argument") != "key";
         var given = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
         var inOrder = given.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));
-        var entries = inOrder.Select(node => (Node: nodes.NameOf(node), Plug: needsKeys
-            ? ReservationKey(node)
-            : given[node].LastOrDefault(nodes.PacemakerNames[node.Index])));
+        var entries = inOrder.Select(node =>
+        {
+            var plug = needsKeys ? ReservationKey(node) : given[node].LastOrDefault(nodes.PacemakerNames[node.Index]);
+            return (Node: nodes.NameOf(node), Plug: plug);
+        });
         var isNeeded = needsKeys || given.Count > 0
             || (new FenceParameters(device).FixedPlug is null && entries.Any(each => each.Node != each.Plug));
         if (!isNeeded) return device;

@@ -4,7 +4,9 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Collects the fence devices, also from clones and groups, and translates their levels.</summary>
+/// <summary>
+/// Imports the fence devices of a CIB, including those inside clones and groups, and their fencing levels.
+/// </summary>
 internal sealed class FencingImport(
     SchedulerInput input, IReadOnlyList<CibFencingLevel> levels, NodeImport nodes, Attributes options,
     ImportLedger ledger)
@@ -27,6 +29,7 @@ internal sealed class FencingImport(
     /// </summary>
     public NodeSet? TargetsOf(string id) => _targets.TryGetValue(id, out var targets) ? targets : null;
 
+    /// <summary>Returns the cluster with the imported fence devices and levels.</summary>
     /// <param name="cluster">The cluster, still with its Corosync name.</param>
     public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
     {
@@ -39,7 +42,8 @@ internal sealed class FencingImport(
             options.Remark(Action, ImportImpact.Fencing, "does not apply to a watchdog, which resets its node");
         return cluster with { Fencing = _devices, Topology = Topology(watchdog) };
 
-        // The path lists a resource and then its containers, from the innermost to the outermost.
+        // Imports the devices in a resource, and returns their targets. The path lists the resource and then its
+        // containers, from the innermost to the outermost.
         NodeSet Collect(ResourceDefinition[] path)
         {
             var resource = path[0];
@@ -55,7 +59,8 @@ internal sealed class FencingImport(
                 targets = device.Targets;
             }
 
-            return _targets[resource.Id] = targets;
+            _targets[resource.Id] = targets;
+            return targets;
         }
     }
 
@@ -75,9 +80,11 @@ internal sealed class FencingImport(
         var inLevels = nodes.FindAll(levels.Where(each => each.Devices.Contains(id)).Select(each => each.Target));
         var avoided = nodes.FindAll(
             input.Locations.Where(each => each.Score < 0 && each.Resources.Contains(id)).Select(each => each.Node));
-        return inLevels.Count == 1 ? inLevels : avoided.Count == 1 ? avoided : NodeSet.Empty;
+        if (inLevels.Count == 1) return inLevels;
+        return avoided.Count == 1 ? avoided : NodeSet.Empty;
     }
 
+    /// <summary>Builds the fencing levels of each node, and reports the levels that apply to no node.</summary>
     /// <param name="watchdog">Becomes the last level. Pacemaker uses it only for a node without a device.</param>
     private List<FencingLevel> Topology(FencingDevice? watchdog)
     {
@@ -86,8 +93,8 @@ internal sealed class FencingImport(
         foreach (var node in nodes.Ids)
         {
             // A node uses the levels of only one target. Its own name takes precedence over patterns and attributes.
-            var own = levels.Where(level => Fits(level, node)).OrderBy(level => level.Target is null)
-                .GroupBy(level => (level.Pattern, level.Attribute)).Take(1).SelectMany(same => same).ToList();
+            var matching = levels.Where(level => Fits(level, node)).OrderBy(level => level.Target is null);
+            var own = matching.GroupBy(level => (level.Pattern, level.Attribute)).FirstOrDefault()?.ToList() ?? [];
             unused.RemoveAll(own.Contains);
             var made = own.OrderBy(level => level.Index).GroupBy(level => level.Index)
                 .Select(same => Level(node, [.. same])).OfType<FencingLevel>().ToList();
@@ -100,12 +107,15 @@ internal sealed class FencingImport(
         return topology;
     }
 
-    private bool Fits(CibFencingLevel level, NodeId node) =>
-        level.Target is { } name ? nodes.Find(name) == node
-        : level.Pattern is { } pattern
-            ? CibValue.Match(level.Element, pattern, nodes.PacemakerNames[node.Index]).Success
-        : nodes.All[node.Index].Attributes.Any(each => (each.Key, each.Value) == level.Attribute);
+    private bool Fits(CibFencingLevel level, NodeId node)
+    {
+        if (level.Target is { } name) return nodes.Find(name) == node;
+        if (level.Pattern is { } pattern)
+            return CibValue.Match(level.Element, pattern, nodes.PacemakerNames[node.Index]).Success;
+        return nodes.All[node.Index].Attributes.Any(each => (each.Key, each.Value) == level.Attribute);
+    }
 
+    /// <summary>Merges a node's CIB levels with the same index into one. Returns null if it is left out.</summary>
     private FencingLevel? Level(NodeId node, CibFencingLevel[] parts)
     {
         var named = parts.SelectMany(part => part.Devices).Select(PlainName.Of).Distinct().ToList();

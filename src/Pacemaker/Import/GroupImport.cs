@@ -13,9 +13,10 @@ internal static class GroupImport
     /// <param name="metas">The meta attributes of each member, including inherited ones.</param>
     public static ResourceGroup Merge(ResourceGroup group, List<Attributes> metas, ClusterProperties properties)
     {
+        // Each entry is a copy of the group with the options that one member would give it.
         var members = metas.ConvertAll(meta => meta.Consume(ResourceOptions.Group, group));
         var isStarted = group.Started || members[0].Started;
-        // Each running member adds the stickiness that it inherits.
+        // Each running member adds the stickiness that it inherits. Members after a stopped one do not run.
         var heirs = members.TakeWhile(each => each.Started || !isStarted)
             .Select(each => each.Stickiness == group.Stickiness).ToList();
         var merged = group with
@@ -39,6 +40,7 @@ internal static class GroupImport
                 }),
             ],
         };
+        // Report each option of a member that the merge has changed for some member.
         foreach (var (meta, member) in metas.Zip(members))
         foreach (var option in ResourceOptions.Group.Differing(member, group))
         {
