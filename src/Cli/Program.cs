@@ -3,6 +3,8 @@ using Ocf.PostgreSql;
 using Ocf.Real;
 using Ocf.StandIns;
 
+// The entry point of ocf. The same executable also serves as several helper processes, which a special first argument
+// selects.
 if (args is [DiskServer.Argument, var disk, var lockFile, var memory])
     return DiskServer.Run(disk, lockFile, locksMemory: memory != "");
 if (args is [PriorityGuard.Argument, var node]) return PriorityGuard.Run(int.Parse(node));
@@ -15,6 +17,7 @@ if (Processors.Refusal is { } refusal)
     return ExitCode.Unavailable;
 }
 
+// The program may have been started under the name of a Pacemaker tool, which it then emulates.
 if (StandInProgram.ToolOfProcess() is { } tool)
     return await new StandInProgram(terminal, Environment.GetEnvironmentVariable).RunAsync(tool, args);
 try
@@ -23,5 +26,6 @@ try
 }
 catch (TestbedNeeded)
 {
+    // The command needs the separate program ocf-testbed, which runs the same command line from the beginning.
     return TestbedProgram.Exec(args, terminal);
 }

@@ -1,8 +1,8 @@
 namespace Ocf.Cli;
 
 /// <summary>
-/// The variable <c>OCF_COMPAT</c>, which gives the scripts of release 0.3.0 the results that later releases have
-/// changed. Every difference is a property here. docs/reference/compatibility.md lists them.
+/// Reads the environment variable <c>OCF_COMPAT</c>, which restores behaviour of release 0.3.0 for scripts that depend
+/// on it. Each property is one difference in behaviour. docs/reference/compatibility.md lists them.
 /// </summary>
 internal static class CompatibilityMode
 {
@@ -10,14 +10,20 @@ internal static class CompatibilityMode
     private const string Release03 = "0.3";
 
     /// <summary>
-    /// A command that is in force without having reached its state prints "done, but" and exits with 0, not with 7.
+    /// Whether a command that the cluster has accepted, but whose target state was not reached, prints "done, but" and
+    /// exits with code 0 instead of 7.
     /// </summary>
     public static bool AcceptsUnreachedState => IsRelease03;
 
-    /// <summary>The jobs that the command of <c>run</c> leaves are ended at once, and its exit code is kept.</summary>
+    /// <summary>
+    /// Whether <c>run</c> immediately ends the background jobs that its child command leaves behind, and keeps the exit
+    /// code of that command.
+    /// </summary>
     public static bool EndsLeftoverJobsAtOnce => IsRelease03;
 
-    /// <summary>A rollback or an applied file also replaces the modes that a command has set.</summary>
+    /// <summary>
+    /// Whether a rollback, or applying a cluster file, also overwrites the modes that operators have set by command.
+    /// </summary>
     public static bool ReplacesCommandedModes => IsRelease03;
 
     /// <summary>Why the value of the variable is refused; null if it is valid or absent.</summary>

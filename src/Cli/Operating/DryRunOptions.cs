@@ -11,6 +11,7 @@ internal static class DryRunOptions
     private const string DryRun = "--dry-run";
     private const string Yes = "--yes";
 
+    /// <summary>Adds the options to this command and all its subcommands, wherever <c>--dry-run</c> exists.</summary>
     public static void AddTo(Command command)
     {
         foreach (var inner in command.Subcommands) AddTo(inner);
@@ -20,44 +21,59 @@ internal static class DryRunOptions
             command.Add(new Option<bool>(Yes) { Description = "Do not ask on a terminal, only warn" });
     }
 
+    /// <summary>Runs the parsed command, and applies <c>--yes</c> and <c>--output-as</c> if it has them.</summary>
     public static async Task<int> InvokeAsync(
         ParseResult parsed, Terminal terminal, InvocationConfiguration configuration)
     {
         var command = parsed.CommandResult.Command;
-        if (command.Options.OfType<Format>().FirstOrDefault() is not { } format || parsed.Action != command.Action)
-            return await parsed.InvokeAsync(configuration);
+        var format = command.Options.OfType<Format>().FirstOrDefault();
+        // The action differs from the command's own if the command line asks for help or has a parse error.
+        if (format is null || parsed.Action != command.Action) return await parsed.InvokeAsync(configuration);
         if (!IsOff(Yes)) terminal.MayAsk = false;
         if (parsed.GetValue(format) != "json") return await parsed.InvokeAsync(configuration);
         if (IsOff(DryRun)) throw new CommandFailure(ExitCode.Usage, "only a dry run has JSON; add --dry-run");
-        using var text = new StringWriter();
-        var output = terminal.Output;
-        var code = (int?)null;
-        terminal.Output = text;
-        terminal.DryRun = new DryRunReport();
-        terminal.UseColor = false;
-        try
-        {
-            return (code = await parsed.InvokeAsync(configuration)).Value;
-        }
-        catch (CommandFailure refused) when (refused.ExitCode is ExitCode.Unsatisfied or ExitCode.Exists)
-        {
-            code = refused.ExitCode;
-            terminal.DryRun.Refusals.Add(refused.Message);
-            throw;
-        }
-        finally
-        {
-            terminal.Output = output;
-            if (code is not null) terminal.WriteBytes(stream => terminal.DryRun.Write(stream, text.ToString()));
-        }
+        return await InvokeWithJsonAsync(parsed, terminal, configuration);
 
         // Look only at this command's options, because its parent may have one of the same name.
         bool IsOff(string name) =>
             command.Options.OfType<Option<bool>>().Any(each => each.Name == name && !parsed.GetValue(each));
     }
 
+    /// <summary>
+    /// Runs a dry run with its text output captured, and then prints the JSON report. The report is printed if the
+    /// command completes or would be refused, but not after any other failure.
+    /// </summary>
+    private static async Task<int> InvokeWithJsonAsync(
+        ParseResult parsed, Terminal terminal, InvocationConfiguration configuration)
+    {
+        using var capturedOutput = new StringWriter();
+        var originalOutput = terminal.Output;
+        var hasReport = false;
+        terminal.Output = capturedOutput;
+        terminal.DryRun = new DryRunReport();
+        terminal.UseColor = false;
+        try
+        {
+            var exitCode = await parsed.InvokeAsync(configuration);
+            hasReport = true;
+            return exitCode;
+        }
+        catch (CommandFailure refused) when (refused.ExitCode is ExitCode.Unsatisfied or ExitCode.Exists)
+        {
+            hasReport = true;
+            terminal.DryRun.Refusals.Add(refused.Message);
+            throw;
+        }
+        finally
+        {
+            terminal.Output = originalOutput;
+            if (hasReport) terminal.WriteBytes(stream => terminal.DryRun.Write(stream, capturedOutput.ToString()));
+        }
+    }
+
     private static bool Has(Command command, string option) => command.Options.Any(each => each.Name == option);
 
+    /// <summary>The <c>--output-as</c> option of a dry run. Its own type lets it be found among the options.</summary>
     public sealed class Format : Option<string>
     {
         public Format()

@@ -13,14 +13,16 @@ internal static class ImpliedCommands
         action is OperatorAction.Cleanup or OperatorAction.Refresh;
 
     /// <summary>
-    /// The command with the id that the cluster takes: that of a clone's resource, or of a member's group.
+    /// Replaces the resource name in a command with the id that the cluster expects. A pcs-style clone name becomes the
+    /// id of the cloned resource. Manage and unmanage apply only to whole groups, so for them a group member becomes
+    /// its group, and the operator is notified of the other members.
     /// </summary>
     public static async Task<ClusterCommand> ResolveAsync(
         ClusterCommand asked, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
     {
         var isForGroups = asked.Action is OperatorAction.Manage or OperatorAction.Unmanage;
-        if (asked.Resource is not { } name || !(isForGroups || ResourceTree.WithoutCloneEnding(name) is not null))
-            return asked;
+        if (asked.Resource is not { } name) return asked;
+        if (!isForGroups && ResourceTree.WithoutCloneEnding(name) is null) return asked;
         var status = await LocalNode.StatusAsync(socket, stop);
         var id = status.Resolve(name);
         var member = status.Resources.FirstOrDefault(each => each.Id == id && each.Group != id);
@@ -38,11 +40,15 @@ internal static class ImpliedCommands
         return whole;
     }
 
-    /// <summary>The commands to send, in order.</summary>
+    /// <summary>
+    /// Expands a command whose resource or node is omitted into the commands to send, in order. Also refuses the
+    /// restart of a disabled resource.
+    /// </summary>
     public static async Task<ClusterCommand[]> OfAsync(ClusterCommand asked, string socket, CancellationToken stop)
     {
         switch (asked)
         {
+            // Without a resource, refresh applies to all resources, and cleanup to all that have failed.
             case { Resource: null } when MayOmitResource(asked.Action):
                 return
                 [
@@ -50,6 +56,7 @@ internal static class ImpliedCommands
                        where asked.Action == OperatorAction.Refresh || each.Instances.Any(HasFailed)
                        select asked with { Resource = each.Id },
                 ];
+            // Without a node, both move and ban mean a ban from the node on which the resource runs now.
             case { Action: OperatorAction.Move or OperatorAction.Ban, Resource: { } id, Node: null }:
                 var node = NodeOf(asked, await PartsOfAsync(id, socket, stop));
                 var isMove = asked is { Action: OperatorAction.Move, Force: false };
@@ -68,9 +75,11 @@ internal static class ImpliedCommands
         instance is { FailCount: > 0 } or { Failed: not null }
             or { State: ResourceState.Failed or ResourceState.StopFailed };
 
+    /// <summary>Returns the status of the resource with this id, or of the members of the group with it.</summary>
     private static async Task<ResourceSummary[]> PartsOfAsync(string id, string socket, CancellationToken stop) =>
         [.. (await LocalNode.StatusAsync(socket, stop)).Resources.Where(each => each.IsPartOf(id))];
 
+    /// <summary>Returns the only node on which the resources run. Throws if there is none, or more than one.</summary>
     private static string NodeOf(ClusterCommand asked, ResourceSummary[] parts)
     {
         if (parts.Length == 0)
@@ -91,7 +100,8 @@ internal static class ImpliedCommands
     {
         var parts = await PartsOfAsync(id, socket, stop);
         var steps = await LocalNode.CallAsync(socket, (cluster, end) => cluster.Preview.CommandAsync(ban, end), stop);
-        if (!steps.Any(step => step.Node != ban.Node && parts.Any(each => each.Id == step.Resource)))
+        var actsOnOtherNode = steps.Any(step => step.Node != ban.Node && parts.Any(each => each.Id == step.Resource));
+        if (!actsOnOtherNode)
             throw Refusal(
                 asked, $"no other node would run it; 'ocf why {id}' explains, 'ocf resource clear {id}' lifts bans");
     }

@@ -12,6 +12,7 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
     /// </summary>
     private static readonly TimeSpan GuardTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>The result of a check that timed out. It counts as harmful, so that the operator is warned.</summary>
     private static readonly Previewed Unchecked = new(OperatorOutcome.Unknown, Previewed.NotKnown, Steps: [])
     {
         Consequences =
@@ -28,8 +29,8 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         report.Changes = report.Changes == true || !preview.IsSoAlready;
         report.Steps.AddRange(preview.Steps);
         report.Consequences.AddRange(preview.Consequences);
-        string[] all =
-            [.. lines ?? preview.Steps.Select(step => $"{step}"), .. preview.Consequences.Select(each => each.Text)];
+        var stepLines = lines ?? preview.Steps.Select(step => $"{step}");
+        string[] all = [.. stepLines, .. preview.Consequences.Select(each => each.Text)];
         terminal.Output.WriteLine($"{what}: the cluster would {(all is [] ? "do nothing" : "do this:")}");
         foreach (var line in all) terminal.Output.WriteLine($"  {line}");
     }
@@ -49,6 +50,7 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
                 ExitCode.Unsatisfied, $"{what}: not confirmed, nothing was changed; --yes skips the question");
     }
 
+    /// <summary>Asks the node for a dry run. Throws if the request is refused or the outcome is unknown.</summary>
     public async Task<Previewed> GetAsync(PreviewRequest request)
     {
         Previewed answer;
@@ -62,9 +64,9 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         }
 
         var known = string.Concat(answer.Consequences.Select(each => $"; it would {each.Text}"));
-        return answer.Outcome == OperatorOutcome.Done ? answer : throw new CommandFailure(
-            answer.Outcome == OperatorOutcome.Refused ? ExitCode.NoSuchObject : ExitCode.Indeterminate,
-            $"{what}: {answer.Why}{known}");
+        if (answer.Outcome == OperatorOutcome.Done) return answer;
+        var exitCode = answer.Outcome == OperatorOutcome.Refused ? ExitCode.NoSuchObject : ExitCode.Indeterminate;
+        throw new CommandFailure(exitCode, $"{what}: {answer.Why}{known}");
     }
 
     /// <summary>
@@ -90,7 +92,8 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
         }
         catch (CommandFailure)
         {
-            return limit.IsCancellationRequested && !stop.IsCancellationRequested ? Unchecked : null;
+            var hasTimedOut = limit.IsCancellationRequested && !stop.IsCancellationRequested;
+            return hasTimedOut ? Unchecked : null;
         }
     }
 

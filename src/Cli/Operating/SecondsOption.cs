@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>An option that limits a time, in whole seconds.</summary>
+/// <summary>Creates a command-line option for a timeout in whole seconds.</summary>
 internal static class SecondsOption
 {
     private const int DefaultSeconds = 60;

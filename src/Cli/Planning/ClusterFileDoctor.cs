@@ -16,6 +16,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
 {
     private readonly ClusterFilePlaces _places = new(file, cluster);
 
+    /// <summary>Returns the reader's diagnostics and, if the file is valid, the findings of all checks.</summary>
     /// <param name="tools">
     /// The source of information on agents, or null to query the agents and devices of this machine.
     /// </param>
@@ -69,21 +70,29 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
         foreach (var resource in cluster.Resources)
             if (AgentName.TryParse(resource.Agent) is { } agent && agents.WhyNotRunnable(agent) is { } why)
                 yield return Warning(KeyIn(Find(resource.Id), "agent"), "missing-agent", why, remedy);
+
         foreach (var resource in cluster.Resources.DistinctBy(each => each.Agent))
-        foreach (var found in StandInSurvey.Of(resource.Agent))
-            yield return Warning(KeyIn(Find(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
+        {
+            foreach (var found in StandInSurvey.Of(resource.Agent))
+                yield return Warning(KeyIn(Find(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
+        }
+
         foreach (var resource in cluster.Resources.Where(each => each.IsPromotable && AgentNeeds.LacksDemote(each)))
             yield return Warning(
                 KeyIn(Find(resource.Id), "agent"), "stop-without-demote", AgentNeeds.WhyDemote,
                 "write 'on-fail: {monitor: demote}'");
+
         foreach (var finding in OfServiceTimeouts(agents)) yield return finding;
         using var devices = new FenceBench(cluster, folder: null);
         foreach (var device in cluster.Fencing)
-            if (devices.WhyNotUsable(device) is { } why)
+        {
+            if (devices.WhyNotUsable(device) is not { } why) continue;
+            var place = KeyIn(DeviceTree.Find(file, device.Id), "agent");
+            if (device.IsWatchdog)
                 yield return Warning(
-                    KeyIn(DeviceTree.Find(file, device.Id), "agent"),
-                    device.IsWatchdog ? "missing-device" : "missing-agent", why,
-                    device.IsWatchdog ? "make it available on each node, or correct its path under 'params'" : remedy);
+                    place, "missing-device", why, "make it available on each node, or correct its path under 'params'");
+            else yield return Warning(place, "missing-agent", why, remedy);
+        }
     }
 
     /// <summary>
@@ -94,9 +103,9 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     {
         foreach (var resource in cluster.Resources)
         {
-            if (AgentName.TryParse(resource.Agent) is not { IsService: true } name
-                || agents.DescribeAsync(name).Result.Description is not { } service
-                || AdvisedTimeouts.UnmetForStop(resource, service) is not { } advised) continue;
+            if (AgentName.TryParse(resource.Agent) is not { IsService: true } name) continue;
+            if (agents.DescribeAsync(name).Result.Description is not { } service) continue;
+            if (AdvisedTimeouts.UnmetForStop(resource, service) is not { } advised) continue;
             var text = Find(resource.Id);
             yield return Warning(
                 KeyIn(text, "stop-timeout") ?? text?.Place, "short-timeout",
@@ -115,6 +124,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
             + (cluster.Quorum.TwoNode ? "" : "; a pair needs 'two-node: true' under 'quorum' instead"));
     }
 
+    /// <summary>Runs the checks that are shared with a CIB, and maps each mistake to its place in the file.</summary>
     private IEnumerable<Finding> OfModel(IDoctorTools tools) =>
         from found in ClusterDoctor.Examine(cluster, tools)
         let mistake = found.Mistake
@@ -123,7 +133,10 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
         select new Finding(
             path, place.Line, place.Column, found.Kind, mistake.IsError, mistake.Problem, mistake.ClusterFileRemedy);
 
-    /// <summary>The typed model lacks the settings under <c>watch</c>.</summary>
+    /// <summary>
+    /// Whether the resource has settings under <c>watch</c>. The typed model lacks these settings, so its warning about
+    /// a missing monitor must be dropped for such a resource.
+    /// </summary>
     private bool IsWatched(string id) =>
         cluster.FindResource(id) is >= 0 and var index && cluster.Resources[index].IsWatched;
 

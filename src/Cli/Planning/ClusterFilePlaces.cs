@@ -8,26 +8,41 @@ namespace Ocf.Cli;
 /// <summary>Finds the place in a <c>cluster.yaml</c> from which a part of the typed model was read.</summary>
 internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration cluster)
 {
+    /// <summary>The YAML definitions of the resources by id, including those of group members.</summary>
     private readonly ILookup<string, YamlMapping> _resources = file.ItemsOf("resources").OfType<YamlMapping>()
         .SelectMany(each => each.ItemsOf("group").OfType<YamlMapping>().Prepend(each))
         .ToLookup(each => each.TextOf("id"));
 
-    /// <summary>The constraints by their kind and by each word of their sentence.</summary>
+    /// <summary>
+    /// The location and colocation constraints, indexed by their kind and by each word of their text, so that they can
+    /// be found by a resource's id.
+    /// </summary>
     private readonly ILookup<(string Kind, string Word), YamlMapping> _constraints = (
         from constraint in file.ItemsOf("constraints").OfType<YamlMapping>()
         from kind in (string[])["location", "colocation"]
         from word in constraint.TextOf(kind).Split(' ', StringSplitOptions.RemoveEmptyEntries)
         select (Key: (kind, word), constraint)).ToLookup(each => each.Key, each => each.constraint);
 
+    /// <summary>Returns the position of a key in a mapping; null if the node is not a mapping with that key.</summary>
     public static Place? KeyIn(YamlNode? node, string? key) =>
         (node as YamlMapping)?.Entries.FirstOrDefault(each => each.Key.Value == key)?.Key.Place;
 
-    /// <summary>An instance of a globally unique clone, or a replica, is defined by its owner.</summary>
-    public YamlMapping? FindResource(string id) => _resources[id].FirstOrDefault()
-        ?? (cluster.FindGroupWith(id) is >= 0 and var group && cluster.Groups[group].Instance is { } instance
-            ? _resources[instance.Owner.Id].FirstOrDefault()
-            : null);
+    /// <summary>
+    /// Returns the YAML definition of a resource, or null. An instance of a globally unique clone, or a replica, has no
+    /// definition of its own, so that of its owner is returned.
+    /// </summary>
+    public YamlMapping? FindResource(string id)
+    {
+        if (_resources[id].FirstOrDefault() is { } definition) return definition;
+        var group = cluster.FindGroupWith(id);
+        if (group < 0 || cluster.Groups[group].Instance is not { } instance) return null;
+        return _resources[instance.Owner.Id].FirstOrDefault();
+    }
 
+    /// <summary>
+    /// Returns the most specific position for a mistake: its option, constraint, parameter or resource, or else the
+    /// start of the file.
+    /// </summary>
     public Place Of(MistakeSite site)
     {
         if (site.Resource is not { } resource) return KeyIn(file.Find("properties"), site.Option) ?? file.Place;
@@ -43,7 +58,10 @@ internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration c
         // One of the two resources may have thousands of colocations, so those of the other one are searched.
         var candidates = new[] { id, partner }.Select(each => _constraints[("colocation", each)])
             .MinBy(found => found.Count());
-        return candidates?.LastOrDefault(
-            each => each.TextOf("colocation").Split(' ') is var words && words.Contains(id) && words.Contains(partner));
+        return candidates?.LastOrDefault(constraint =>
+        {
+            var words = constraint.TextOf("colocation").Split(' ');
+            return words.Contains(id) && words.Contains(partner);
+        });
     }
 }

@@ -53,6 +53,7 @@ internal static class DoctorCommand
         return ClusterFileDoctor.Examine("(ocf config show)", RevisionHeader.Add(running.Revision, running.File));
     }
 
+    /// <summary>Examines either one <c>cluster.yaml</c>, or a Pacemaker configuration with its Corosync file.</summary>
     private static IReadOnlyList<Finding> Examine(string[] paths, Terminal terminal)
     {
         var files = ClusterSource.Texts(paths, terminal);
@@ -63,14 +64,13 @@ internal static class DoctorCommand
         try
         {
             var found = ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents());
-            return
-            [
-                .. from remark in cib.Remarks
-                   where remark.Impact != ImportImpact.Cosmetic
-                   select new Finding(
-                       remark.File, remark.Line, Column: 1, "incomplete-input", IsError: false, remark.What, Cure: ""),
-                .. found.Where(cib.Supports).Select(cib.Locate),
-            ];
+            // Warn of the parts of the input that could not be converted to a CIB, unless they are only cosmetic.
+            var inputWarnings =
+                from remark in cib.Remarks
+                where remark.Impact != ImportImpact.Cosmetic
+                select new Finding(
+                    remark.File, remark.Line, Column: 1, "incomplete-input", IsError: false, remark.What, Cure: "");
+            return [.. inputWarnings, .. found.Where(cib.Supports).Select(cib.Locate)];
         }
         catch (XmlException fault)
         {

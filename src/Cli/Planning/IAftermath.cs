@@ -7,7 +7,8 @@ namespace Ocf.Cli;
 internal delegate IAftermath EventSimulator(SupposedCluster cluster, SchedulerInput input, InjectedEvents events);
 
 /// <summary>
-/// The simulated course of events that <c>ocf simulate --over-time</c> prints in addition to the plan.
+/// The result of simulating what happens after the events. <c>ocf simulate --over-time</c> prints it in addition to the
+/// plan.
 /// </summary>
 internal interface IAftermath
 {

@@ -12,10 +12,13 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed record InjectedEvents
 {
+    /// <summary>The nodes that come online.</summary>
     public IReadOnlyList<string> Up { get; init; } = [];
 
+    /// <summary>The nodes that leave cleanly.</summary>
     public IReadOnlyList<string> Down { get; init; } = [];
 
+    /// <summary>The nodes that are lost without leaving.</summary>
     public IReadOnlyList<string> Failed { get; init; } = [];
 
     public IReadOnlyList<InjectedFailure> Results { get; init; } = [];
@@ -28,6 +31,7 @@ internal sealed record InjectedEvents
 
     public IReadOnlyList<string> Active { get; init; } = [];
 
+    /// <summary>Overrides whether the cluster has quorum; null for no override.</summary>
     public bool? HasQuorum { get; init; }
 
     /// <summary>Returns a copy with the node names spelled as in the cluster.</summary>
@@ -75,14 +79,15 @@ internal sealed record InjectedEvents
             // Guests and remote nodes may be missing from the node list. Keep the order of the records, which
             // determines the numbers of instances.
             Status = [.. input.Status.Concat(Unrecorded(input)).Select(Record)],
-            Tickets =
-            [
-                .. input.Tickets.Select(ticket => ticket.Id).Union(Granted).Union(Revoked).Union(Standby).Union(Active)
-                    .Select(id => Ticket(input.Tickets.FirstOrDefault(known => known.Id == id)
-                        ?? new TicketState(id, Granted: false, Standby: false))),
-            ],
+            Tickets = [.. TicketIds().Select(FindOrCreateTicket).Select(Ticket)],
         };
         return Results.Aggregate(supposed, (before, result) => result.Apply(before));
+
+        IEnumerable<string> TicketIds() =>
+            input.Tickets.Select(ticket => ticket.Id).Union(Granted).Union(Revoked).Union(Standby).Union(Active);
+
+        TicketState FindOrCreateTicket(string id) => input.Tickets.FirstOrDefault(known => known.Id == id)
+            ?? new TicketState(id, Granted: false, Standby: false);
     }
 
     private TicketState Ticket(TicketState ticket)
@@ -93,6 +98,7 @@ internal sealed record InjectedEvents
         return Active.Contains(ticket.Id) ? ticket with { Standby = false } : ticket;
     }
 
+    /// <summary>Creates an offline status record for each configured node that has no record yet.</summary>
     private static IEnumerable<NodeRecord> Unrecorded(SchedulerInput input) =>
         from node in input.Nodes
         where !input.Status.Any(known => known.Id == node.Id || known.Name == node.Name)
@@ -101,7 +107,7 @@ internal sealed record InjectedEvents
             node.Name,
             InCluster: null,
             ProcessOnline: false,
-            "down",
+            Join: "down",
             Expected: "",
             IsRemote: false,
             Fenced: false,
@@ -115,8 +121,9 @@ internal sealed record InjectedEvents
             record = record with { InCluster = true, ProcessOnline = true, Join = "member", Expected = "member" };
         if (Down.Contains(record.Name))
             record = record with { InCluster = false, ProcessOnline = false, Join = "down", Expected = "down" };
-        return Failed.Contains(record.Name)
-            ? record with { InCluster = false, ProcessOnline = false, Join = "member", Expected = "member" }
-            : record;
+        // A lost node is offline although it is still expected to be a member, which makes it unclean.
+        if (Failed.Contains(record.Name))
+            record = record with { InCluster = false, ProcessOnline = false, Join = "member", Expected = "member" };
+        return record;
     }
 }

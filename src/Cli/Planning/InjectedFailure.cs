@@ -14,6 +14,17 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed partial record InjectedFailure(string Resource, string Task, long IntervalMs, string Node, int ExitCode)
 {
+    /// <summary>The OCF exit code for success.</summary>
+    private const int SuccessCode = 0;
+
+    /// <summary>The OCF exit code "not running", which is the expected result of a probe.</summary>
+    private const int NotRunningCode = 7;
+
+    /// <summary>The resource's id without the instance number of a clone, such as <c>db</c> for <c>db:1</c>.</summary>
+    private string BaseResourceId => Resource.Split(':')[0];
+
+    private bool IsProbe => Task == "monitor" && IntervalMs == 0;
+
     public static InjectedFailure Parse(string text)
     {
         var match = Form().Match(text);
@@ -31,7 +42,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     {
         var record = input.Status.FirstOrDefault(each => each.Name == Node || each.Id == Node)
             ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no node '{Node}'");
-        var definition = input.Resources.SelectMany(All).FirstOrDefault(each => each.Id == Resource.Split(':')[0])
+        var definition = input.Resources.SelectMany(All).FirstOrDefault(each => each.Id == BaseResourceId)
             ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no resource '{Resource}'");
         var known = record.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
             Resource, definition.Class, definition.Provider, definition.Type, Container: null, Operations: []);
@@ -44,9 +55,10 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
         return input with { Status = [.. input.Status.Select(each => each == record ? next : each)] };
     }
 
+    /// <summary>Reports this result to a forecast. Throws if the resource does not have the operation.</summary>
     public void Apply(Forecast forecast, ClusterConfiguration cluster)
     {
-        var index = cluster.FindResource(Resource.Split(':')[0]);
+        var index = cluster.FindResource(BaseResourceId);
         if (index < 0)
             throw new CommandFailure(Cli.ExitCode.Usage, $"'{Resource}' has no agent; name a resource inside it");
         List<AgentAction> actions = [AgentAction.Monitor, AgentAction.Start, AgentAction.Stop];
@@ -57,7 +69,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
             throw new CommandFailure(
                 Cli.ExitCode.Usage, $"'{Task}' is no operation of {Resource}; it has {string.Join(", ", words)}");
         if (cluster.FindNode(Node) is { } node)
-            forecast.Report(index, node, actions[words.IndexOf(Task)], (Task, IntervalMs) is ("monitor", 0), ExitCode);
+            forecast.Report(index, node, actions[words.IndexOf(Task)], IsProbe, ExitCode);
     }
 
     private static IEnumerable<ResourceDefinition> All(ResourceDefinition definition) =>
@@ -65,14 +77,22 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
 
     private bool IsOther(OperationRecord operation) => operation.Task != Task || operation.IntervalMs != IntervalMs;
 
-    private OperationRecord Result(long now, ResourceRecord known) => new(
-        $"{Resource}_last_failure_0", Task, IntervalMs, ExitCode, Task == "monitor" && IntervalMs == 0 ? 7 : 0,
-        OperationStatus.Done, known.Operations.Select(each => each.Call).DefaultIfEmpty(0).Max() + 1, now,
-        Digest: null, RestartDigest: null, RestartParameters: null, MigrateSource: null, MigrateTarget: null);
+    private OperationRecord Result(long now, ResourceRecord known)
+    {
+        var expectedCode = IsProbe ? NotRunningCode : SuccessCode;
+        var nextCall = known.Operations.Select(each => each.Call).DefaultIfEmpty(0).Max() + 1;
+        return new(
+            $"{Resource}_last_failure_0", Task, IntervalMs, ExitCode, expectedCode, OperationStatus.Done, nextCall, now,
+            Digest: null, RestartDigest: null, RestartParameters: null, MigrateSource: null, MigrateTarget: null);
+    }
 
+    /// <summary>
+    /// Creates the node attributes that record this failure. A failed start sets the fail count to infinity, and any
+    /// other failure adds one.
+    /// </summary>
     private AttributeBlock Counted(long now, NodeRecord record)
     {
-        var id = $"{Resource.Split(':')[0]}#{Task}_{IntervalMs}";
+        var id = $"{BaseResourceId}#{Task}_{IntervalMs}";
         var before = record.Attributes.SelectMany(block => block.Values)
             .FirstOrDefault(pair => pair.Key == "fail-count-" + id).Value ?? "0";
         var count = Task == "start" ? "INFINITY"
@@ -84,6 +104,7 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
         ]);
     }
 
+    /// <summary>Matches <c>RESOURCE_TASK_INTERVAL@NODE=EXITCODE</c>, with one group for each part.</summary>
     [GeneratedRegex(@"^(\S+)_([a-z]+|migrate_to|migrate_from)_(\d+)@([^=]+)=(\d+)$")]
     private static partial Regex Form();
 }

@@ -19,14 +19,17 @@ internal sealed class InstalledAgents : IDoctorTools
     public XElement? MetadataOf(string provider, string type)
     {
         // The names come from a file that may be untrusted. A path in them could run an arbitrary program.
-        if (provider is "" or ['.', ..] || $"{provider}{type}".AsSpan().ContainsAny('/', '\\')) return null;
+        var isHiddenOrEmpty = provider is "" or ['.', ..];
+        if (isHiddenOrEmpty || $"{provider}{type}".AsSpan().ContainsAny('/', '\\')) return null;
         var path = Path.Combine(Root, "resource.d", provider, type);
         if (_known.TryGetValue(path, out var metadata)) return metadata;
-        return _known[path] = new AgentName(provider, type).IsBuiltIn
-            ? Ask(AgentCommands.Program, AgentName.BuiltInArgument)
-            : File.Exists(path) ? Ask(path) : null;
+        if (new AgentName(provider, type).IsBuiltIn) metadata = Ask(AgentCommands.Program, AgentName.BuiltInArgument);
+        else metadata = File.Exists(path) ? Ask(path) : null;
+        _known[path] = metadata;
+        return metadata;
     }
 
+    /// <summary>Runs an agent's <c>meta-data</c> action and parses its output. Returns null if that fails.</summary>
     private static XElement? Ask(string path, params string[] first)
     {
         using var children = new ChildRunner();

@@ -19,9 +19,10 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     {
         get
         {
-            var parts = ZoneTree.PathsOf(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
-            return [.. parts.Where(zone => parts.Count(outer => ZoneTree.IsWithin(zone, outer)) == 1)
-                .Select(zone => (zone, NodesIn(zone)))];
+            var zones = ZoneTree.PathsOf(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
+            // Every zone is within itself, so an outermost zone is within exactly one zone.
+            var outermost = zones.Where(zone => zones.Count(outer => ZoneTree.IsWithin(zone, outer)) == 1);
+            return [.. outermost.Select(zone => (zone, NodesIn(zone)))];
         }
     }
 
@@ -47,13 +48,18 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         [.. cluster.MemberNodes.Select(node => node).Where(node => !Survives(NodeSet.Of(node))).Select(cluster.NameOf)];
 
     /// <summary>Advice on how to make the cluster survive a tie, or the loss of a critical node or site.</summary>
-    public string Remedy =>
-        !CanTie || cluster.Quorum.Witness is not null ? "spread the 'votes' evenly over the nodes"
-        : cluster.Quorum.HasRules ? $"{AddWitness} in place of the other quorum rules"
-        : Sites.Count > 0 ? "add an arbiter ('device' under 'quorum') at another site"
-        : cluster.MemberNodes.Count > 2 ? $"{AddWitness}, or write 'auto-tie-breaker: true' there"
-        : cluster.Fencing.Any(device => device.Agent == FencingDevice.WatchdogAgent) ? AddWitness
-        : $"{AddWitness}, or write 'two-node: true' there";
+    public string Remedy
+    {
+        get
+        {
+            if (!CanTie || cluster.Quorum.Witness is not null) return "spread the 'votes' evenly over the nodes";
+            if (cluster.Quorum.HasRules) return $"{AddWitness} in place of the other quorum rules";
+            if (Sites.Count > 0) return "add an arbiter ('device' under 'quorum') at another site";
+            if (cluster.MemberNodes.Count > 2) return $"{AddWitness}, or write 'auto-tie-breaker: true' there";
+            if (cluster.Fencing.Any(device => device.Agent == FencingDevice.WatchdogAgent)) return AddWitness;
+            return $"{AddWitness}, or write 'two-node: true' there";
+        }
+    }
 
     /// <summary>
     /// Whether the votes can split into equal halves. With zones, only splits between whole sites are considered.
@@ -63,12 +69,14 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         get
         {
             if (Sites.Count > 0) return Sites.Count(site => _electorate.VotesOf(site.Nodes) > 0) % 2 == 0;
+            // Collect twice the votes of every subset of the nodes. A tie is possible if one of these equals the total.
             var sums = new HashSet<int> { 0 };
             foreach (var node in cluster.Nodes) sums.UnionWith([.. sums.Select(sum => sum + 2 * node.Votes)]);
             return sums.Contains(_electorate.VotesOf(cluster.MemberNodes));
         }
     }
 
+    /// <summary>Whether the remaining members keep quorum when these nodes are lost.</summary>
     public bool Survives(NodeSet lost) => default(QuorumForecast).WouldWin(cluster, cluster.MemberNodes - lost);
 
     /// <summary>

@@ -25,12 +25,7 @@ internal static class ScheduleOutput
     {
         output.WriteLine("Assignment Scores:");
         foreach (var score in schedule.Scores)
-            output.WriteLine($"  * {score.Resource} on {score.Node}: {score.Score switch
-            {
-                >= Resources.Score.Infinity => "INFINITY",
-                <= Resources.Score.MinusInfinity => "-INFINITY",
-                var number => number.ToString(System.Globalization.CultureInfo.InvariantCulture),
-            }}");
+            output.WriteLine($"  * {score.Resource} on {score.Node}: {FormatScore(score.Score)}");
         output.WriteLine();
     }
 
@@ -80,6 +75,13 @@ internal static class ScheduleOutput
         output.WriteLine("}");
     }
 
+    private static string FormatScore(int score) => score switch
+    {
+        >= Resources.Score.Infinity => "INFINITY",
+        <= Resources.Score.MinusInfinity => "-INFINITY",
+        var number => number.ToString(System.Globalization.CultureInfo.InvariantCulture),
+    };
+
     private static string Task(PlannedAction action) =>
         action.IntervalMs > 0 ? $"{action.Task}={action.IntervalMs}" : action.Task;
 
@@ -89,12 +91,14 @@ internal static class ScheduleOutput
     /// Returns the action's name as a quoted Graphviz id. The id is also the label, in which Graphviz interprets
     /// backslashes and entities, so those are escaped.
     /// </summary>
-    private static string DotId(PlannedAction action) => '"' + string.Concat(Name(action).Select(each => each switch
+    private static string DotId(PlannedAction action) => '"' + string.Concat(Name(action).Select(EscapeForDot)) + '"';
+
+    private static string EscapeForDot(char character) => character switch
     {
-        '"' or '\\' => $"\\{each}",
+        '"' or '\\' => $"\\{character}",
         '&' => "&amp;",
-        _ => char.IsControl(each) ? $"&#{(int)each};" : $"{each}",
-    })) + '"';
+        _ => char.IsControl(character) ? $"&#{(int)character};" : $"{character}",
+    };
 
     private static string Name(PlannedAction action) =>
         $"{action.Resource ?? "node"}_{action.Task}_{action.IntervalMs} {action.Node}".TrimEnd();

@@ -8,8 +8,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The hypothetical cluster of <c>ocf simulate</c> as an Ocf configuration, which added constraints and the simulator
-/// need.
+/// The cluster that <c>ocf simulate</c> examines, as an Ocf configuration. The command needs this form to parse
+/// <c>--constraint</c>, to make a forecast, and to run the simulator.
 /// </summary>
 /// <param name="Names">Maps each node or resource name in the scheduler's input to its name in the cluster.</param>
 internal sealed record SupposedCluster(
@@ -22,6 +22,7 @@ internal sealed record SupposedCluster(
     /// </summary>
     public ClusterConfiguration Configured { get; private init; } = Cluster;
 
+    /// <summary>Describes the cluster of a cluster file. The members of a clone map to the clone's name.</summary>
     public static SupposedCluster Of(ClusterConfiguration cluster)
     {
         var names = cluster.Names.ToDictionary(name => name);
@@ -38,26 +39,27 @@ internal sealed record SupposedCluster(
     /// <summary>
     /// Describes a running cluster. The operators' commands are treated as if they were in its cluster file.
     /// </summary>
-    public static SupposedCluster Of(ClusterConfiguration cluster, ClusterStatus status) => Of(cluster with
+    public static SupposedCluster Of(ClusterConfiguration cluster, ClusterStatus status)
     {
-        Groups =
-        [
-            .. cluster.Groups.Zip(
-                status.Resources.DistinctBy(each => each.Group),
-                (group, now) => group with { Started = !now.IsDisabled, IsManaged = now.IsManaged }),
-        ],
-        Locations =
-        [
-            .. cluster.Locations,
-            .. from order in status.Details.Bans.Concat(status.Details.Moves)
-               let clone = cluster.Groups[cluster.FindGroupWith(order.Resource)].CloneOptions
-               let word = order.Score > 0 && clone is { IsPromotable: true } ? "promoted " : ""
-               where order.Id.StartsWith("cli-", StringComparison.Ordinal)
-               select new LocationConstraint(
-                   $"{word}{order.Resource} on {order.Node}", [order.Resource], order.Node, order.Score,
-                   word == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, Rules: []),
-        ],
-    }) with { Configured = cluster };
+        var groups = cluster.Groups.Zip(
+            status.Resources.DistinctBy(each => each.Group),
+            (group, now) => group with { Started = !now.IsDisabled, IsManaged = now.IsManaged });
+        // The bans and moves of operators have ids that start with "cli-". Moving a promotable clone moves its primary.
+        var commandedLocations =
+            from order in status.Details.Bans.Concat(status.Details.Moves)
+            let clone = cluster.Groups[cluster.FindGroupWith(order.Resource)].CloneOptions
+            let word = order.Score > 0 && clone is { IsPromotable: true } ? "promoted " : ""
+            where order.Id.StartsWith("cli-", StringComparison.Ordinal)
+            select new LocationConstraint(
+                $"{word}{order.Resource} on {order.Node}", [order.Resource], order.Node, order.Score,
+                word == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, Rules: []);
+        var withCommands = cluster with
+        {
+            Groups = [.. groups],
+            Locations = [.. cluster.Locations, .. commandedLocations],
+        };
+        return Of(withCommands) with { Configured = cluster };
+    }
 
     /// <summary>Adds constraints both to the cluster configuration and to the scheduler's input.</summary>
     public (SupposedCluster Cluster, SchedulerInput Input) With(IEnumerable<string> constraints, SchedulerInput input)
@@ -76,6 +78,7 @@ internal sealed record SupposedCluster(
         };
     }
 
+    /// <summary>Appends the constraints of <paramref name="added"/> to the input, using the input's names.</summary>
     private SchedulerInput Add(SchedulerInput added, SchedulerInput input)
     {
         // A clone is listed before its children, so a search by name finds the clone first.
@@ -113,6 +116,7 @@ internal sealed record SupposedCluster(
             ],
         };
 
+        // Translates a name of the cluster back to the name in the scheduler's input.
         string Back(string name) => Array.Find(ids, id => Names.GetValueOrDefault(id) == name)
             ?? Array.Find(ids, id => Names.GetValueOrDefault(id) + CloneEnding == name) ?? name;
     }
@@ -128,8 +132,12 @@ internal sealed record SupposedCluster(
     {
         var words = constraint.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         for (var i = 1; i < words.Length && words[i] is not ("if" or "needs"); i++)
-            if (words[i].Split('=')[0] is var name && Names.TryGetValue(name, out var plain))
-                words[i] = plain + words[i][name.Length..];
+        {
+            // A word may have the form NAME=VALUE, of which only the name is translated.
+            var name = words[i].Split('=')[0];
+            if (Names.TryGetValue(name, out var plain)) words[i] = plain + words[i][name.Length..];
+        }
+
         return words;
     }
 }

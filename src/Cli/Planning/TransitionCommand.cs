@@ -5,11 +5,16 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf simulate</c>: what a cluster would do next, and where everything would be after it.</summary>
+/// <summary>
+/// <c>ocf simulate</c>: prints the actions that a cluster would run next, and where the resources would be afterwards.
+/// </summary>
 internal static class TransitionCommand
 {
+    /// <summary>Stands in for the file name in messages when the input comes from the local node.</summary>
     private const string Running = "the running cluster";
 
+    /// <param name="terminal">Where the command reads and prints.</param>
+    /// <param name="simulator">Implements <c>--over-time</c>; null if this program has no simulator.</param>
     public static Command Create(Terminal terminal, EventSimulator? simulator)
     {
         var argument = new Argument<string?>("FILE")
@@ -50,7 +55,8 @@ internal static class TransitionCommand
         command.SetAction(parsed =>
         {
             var source = parsed.GetValue(argument) ?? parsed.GetValue(file);
-            if (source is null != parsed.GetValue(live))
+            var hasFile = source is not null;
+            if (hasFile == parsed.GetValue(live))
                 throw new CommandFailure(
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
             if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
@@ -68,18 +74,21 @@ internal static class TransitionCommand
         return command;
     }
 
-    /// <param name="make">
-    /// Builds the cluster. It is called only if needed, because importing a CIB prints remarks of its own.
-    /// </param>
-    private static (Schedule Next, IAftermath? Later) Suppose(
+    /// <summary>
+    /// Applies the constraints and events of the command line, plans, and runs the simulator if one is given.
+    /// <paramref name="make"/> is called only if needed, because importing a CIB prints remarks of its own.
+    /// </summary>
+    private static (Schedule Schedule, IAftermath? Report) Suppose(
         SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed,
         EventSimulator? overTime)
     {
         var events = options.Events(parsed).For(input);
         var cluster = default(SupposedCluster);
         if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
-        var schedule = events.Plan(input, () => (cluster ??= make()).Configured);
-        return (schedule, overTime?.Invoke(cluster ?? make(), input, events));
+        var schedule = events.Plan(input, () => GetCluster().Configured);
+        return (schedule, overTime?.Invoke(GetCluster(), input, events));
+
+        SupposedCluster GetCluster() => cluster ??= make();
     }
 
     private static void Write(
@@ -92,14 +101,20 @@ internal static class TransitionCommand
         if (format == "text") aftermath?.WriteText(terminal.Output);
     }
 
+    /// <summary>Returns the state of the running cluster, and a function that fetches its configuration.</summary>
     private static (SchedulerInput, Func<SupposedCluster>) AskNode(string? socket, long time, Terminal terminal)
     {
         // The node describes itself in CIB format, but the plan must follow Ocf's behaviour and not Pacemaker's.
         var input = ReadCib([(Running, AskForCib())], time, terminal) with { IsOfPacemaker = false };
         var running = new RunningCluster(socket, LocalNode.Timeout, CancellationToken.None);
-        return (input, () => SupposedCluster.Of(
-            ConfigurationApplier.Read(running.ReadAsync().GetAwaiter().GetResult().File, Running).Cluster,
-            LocalNode.Status(socket)));
+        return (input, FetchCluster);
+
+        SupposedCluster FetchCluster()
+        {
+            var clusterFile = running.ReadAsync().GetAwaiter().GetResult().File;
+            var configuration = ConfigurationApplier.Read(clusterFile, Running).Cluster;
+            return SupposedCluster.Of(configuration, LocalNode.Status(socket));
+        }
 
         string AskForCib()
         {
@@ -129,6 +144,9 @@ internal static class TransitionCommand
         }
     }
 
+    /// <summary>
+    /// Reads a cluster file or a Pacemaker configuration. Returns its state, and a function that builds the cluster.
+    /// </summary>
     private static (SchedulerInput, Func<SupposedCluster>) Read(
         string path, string? corosync, long time, Terminal terminal)
     {
@@ -184,8 +202,8 @@ internal static class TransitionCommand
                     node.Name,
                     InCluster: true,
                     ProcessOnline: true,
-                    "member",
-                    "member",
+                    Join: "member",
+                    Expected: "member",
                     IsRemote: false,
                     Fenced: false,
                     UnderMaintenance: false,

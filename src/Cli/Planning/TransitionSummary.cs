@@ -11,7 +11,8 @@ internal static class TransitionSummary
     public static void Write(Schedule schedule, TextWriter output)
     {
         output.WriteLine("Transition Summary:");
-        foreach (var step in schedule.Actions.Where(it => it is { Resource: null, Task: "reboot" or "off" or "on" }))
+        var fencings = schedule.Actions.Where(action => action is { Resource: null, Task: "reboot" or "off" or "on" });
+        foreach (var step in fencings)
             output.WriteLine($"  * Fence ({step.Task}) {step.Node} '{step.Reason}'");
         var lines = schedule.Changes
             .SelectMany(each => Describe(each).Select(line => (line.Verb, each.After.Id, line.Where))).ToList();
@@ -20,6 +21,7 @@ internal static class TransitionSummary
         output.WriteLine();
     }
 
+    /// <summary>Returns the summary lines for one instance, each as a verb and a description of the nodes.</summary>
     private static IEnumerable<(string Verb, string Where)> Describe(InstanceChange change)
     {
         var before = change.Before;
@@ -28,13 +30,17 @@ internal static class TransitionSummary
         var to = string.Join(' ', after.Nodes);
         var role = before.Role is Role.Promoted or Role.Unpromoted ? $"{before.Role} " : "";
         if (from == "")
-            return to == "" ? []
-                : after.Role == Role.Promoted ? [("Promote", $"Stopped -> Promoted {to}")] : [("Start", to)];
+        {
+            if (to == "") return [];
+            return after.Role == Role.Promoted ? [("Promote", $"Stopped -> Promoted {to}")] : [("Start", to)];
+        }
+
         var left = before.Nodes.Except(after.Nodes).ToList();
         if (VerbOf(change) is not { } verb) return left.Select(node => ("Stop", role + node));
-        // An instance that is active on several nodes either ends up on one of them, or is in the middle of a
-        // migration.
-        if (left.Count < before.Nodes.Count) from = verb == "Migrate" && left is [var source] ? source : to;
+        // The instance stays on a node where it was already active. Either it is in the middle of a migration, whose
+        // source is the node that it leaves, or it is shown as staying in place.
+        var staysOnSomeNode = left.Count < before.Nodes.Count;
+        if (staysOnSomeNode) from = verb == "Migrate" && left is [var source] ? source : to;
         var where = (before.Role == after.Role, from == to) switch
         {
             (true, true) => role + to,

@@ -20,6 +20,7 @@ internal sealed record UnsafeSetting(
     /// </summary>
     public const string QuorumIgnored = "quorum-ignored";
 
+    /// <summary>The ids of the invariants that can break when a resource runs on two nodes at once.</summary>
     private static readonly string[] DoubleRun = ["S1", "S2", "S14", "S16"];
 
     /// <summary>The only resource that the setting endangers, or null if it endangers all.</summary>
@@ -30,6 +31,7 @@ internal sealed record UnsafeSetting(
     /// </summary>
     public string? Exemption { get; private init; }
 
+    /// <summary>Returns the unsafe settings of a cluster. A cluster of one node has none.</summary>
     public static IEnumerable<UnsafeSetting> In(ClusterConfiguration cluster) =>
         cluster.AllNodes.Count < 2 ? [] : [.. OfNodes(cluster), .. OfResources(cluster)];
 

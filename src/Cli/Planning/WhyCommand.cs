@@ -7,7 +7,7 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf why</c>: why a resource runs where it runs, or does not run.</summary>
+/// <summary><c>ocf why</c>: explains why a resource runs where it does, or why it does not run.</summary>
 internal static class WhyCommand
 {
     public static Command Create(Terminal terminal)
@@ -31,15 +31,19 @@ internal static class WhyCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
+            // The node may be given as "NODE" or as "on NODE".
             var place = parsed.GetValue(node) ?? [];
             if (place is [not "on", _])
                 throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
             var id = parsed.GetRequiredValue(resource);
             var only = place.LastOrDefault();
+            // The history needs no explanation of the placement, and an empty id requests none.
             var explained = parsed.GetValue(history) ? "" : id;
             var status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), explained, stop);
-            if (status.Resolve(id) is var resolved && resolved != id)
+            var resolved = status.Resolve(id);
+            if (resolved != id)
             {
+                // The name was a pcs-style clone name, so request the explanation again with the real id.
                 id = resolved;
                 if (explained != "") status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), id, stop);
             }
@@ -58,6 +62,10 @@ internal static class WhyCommand
         return command;
     }
 
+    /// <summary>
+    /// Prints the explanation for a resource or group. If <paramref name="only"/> is not null, the lines about other
+    /// nodes are left out.
+    /// </summary>
     public static void Write(ClusterStatus status, string subject, string? only, TextWriter writer)
     {
         var known = status.Resources.First(each => each.IsPartOf(subject));
@@ -70,7 +78,8 @@ internal static class WhyCommand
                 + (disabled.Count == 1 ? "lets it run" : "ends that"));
 
         // A node of an earlier release does not report whether it is the group or its first member that is disabled.
-        if (disabled.Count == 0 && members.FindIndex(each => each.IsDisabled) is >= 0 and var first)
+        var first = members.FindIndex(each => each.IsDisabled);
+        if (disabled.Count == 0 && first >= 0)
         {
             var name = members[first].Id;
             var unless = first > 0 || name == id ? "" : $", unless its group {id} is disabled";
@@ -104,6 +113,7 @@ internal static class WhyCommand
         writer.WriteLine($"{resource.Group}: {(listsAllNodes ? WithoutPlaces(reason, status) : reason)}");
         // A cluster-wide wait applies to every resource that it blocks.
         wait ??= waits.FirstOrDefault(each => each.Subject == WaitSummary.OfCluster);
+        // Leave out the advice to run 'ocf why', which is this command.
         foreach (var remedy in (wait?.Remedies ?? []).Except([Waits.AskWhy(resource.Group).Remedy]))
             writer.WriteLine($"  {StatusText.Of(remedy)}");
     }
@@ -127,10 +137,13 @@ internal static class WhyCommand
         var meant = status.Resources.Where(each => each.IsPartOf(subject)).Select(each => each.Id).ToHashSet();
         var lines = new List<string>();
         foreach (var order in entries.SelectMany(entry => entry.Value.Split('\n')))
-            if (order.Split(' ', 5) is [var date, var id, var action, var node, var reason]
-                && uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds)
-                && meant.Contains(id) && (only ?? node) == node)
+        {
+            if (order.Split(' ', 5) is not [var date, var id, var action, var node, var reason]) continue;
+            if (!uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds)) continue;
+            if (meant.Contains(id) && (only is null || only == node))
                 lines.Add($"{DateTimeOffset.FromUnixTimeSeconds(seconds):u} {action} {id} on {node}: {reason}");
+        }
+
         foreach (var line in lines.DefaultIfEmpty($"the cluster has no record of starting or stopping {subject}"))
             writer.WriteLine(line);
         return ExitCode.Success;

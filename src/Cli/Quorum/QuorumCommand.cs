@@ -42,8 +42,9 @@ internal static class QuorumCommand
     {
         var words = Settings("auto-tie-breaker=true or device.timeout=5s; without a value it is removed");
         words.Arity = ArgumentArity.OneOrMore;
-        return EditCommand.Create("update", "Set options under 'quorum'", [words], terminal, parsed =>
-            new((new UpdateQuorum(parsed.GetRequiredValue(words)), null)), finish: AwaitRulesAsync);
+        return EditCommand.Create(
+            "update", "Set options under 'quorum'", [words], terminal,
+            parsed => AsEditResult(new UpdateQuorum(parsed.GetRequiredValue(words))), finish: AwaitRulesAsync);
     }
 
     private static Command AddDevice(Terminal terminal)
@@ -59,11 +60,11 @@ internal static class QuorumCommand
         var port = NumberOption.Create("--port", "PORT", "Its TCP port", ArbiterAddress.DefaultPort, most: 65535);
         return EditCommand.Create(
             "add", "Add an arbiter, and wait until its vote counts", [host, words], terminal,
-            parsed => new((new AddWitness("device",
+            parsed => AsEditResult(new AddWitness("device",
             [
                 $"host={parsed.GetValue(host)}", $"port={parsed.GetValue(port)}",
                 $"fingerprint={parsed.GetValue(fingerprint)}", .. parsed.GetValue(words) ?? [],
-            ]), null)),
+            ])),
             finish: AwaitRulesAsync).With(fingerprint, port, new MayExistOption());
     }
 
@@ -73,14 +74,17 @@ internal static class QuorumCommand
         var words = Settings("tie-breaker=highest");
         return EditCommand.Create(
             "add", "Add a quorum disk, and wait until its vote counts", [device, words], terminal,
-            parsed => new(
-                (new AddWitness("disk", [$"device={parsed.GetValue(device)}", .. parsed.GetValue(words) ?? []]), null)),
+            parsed => AsEditResult(
+                new AddWitness("disk", [$"device={parsed.GetValue(device)}", .. parsed.GetValue(words) ?? []])),
             finish: AwaitRulesAsync).With(new MayExistOption());
     }
 
     private static Command Remove(string key, string what, Terminal terminal) => EditCommand.Create(
         "remove", $"Remove the {what}; a pair with fencing returns to two-node", arguments: [], terminal,
-        _ => new((new RemoveWitness(key), null)), finish: AwaitRulesAsync);
+        _ => AsEditResult(new RemoveWitness(key)), finish: AwaitRulesAsync);
+
+    /// <summary>Wraps an edit in the form that <see cref="EditCommand"/> expects, without a subject.</summary>
+    private static ValueTask<(FileEdit Edit, string? Subject)> AsEditResult(FileEdit edit) => new((edit, null));
 
     private static Argument<string[]> Settings(string examples) =>
         new("NAME=VALUE") { Description = $"Such as {examples}" };
@@ -94,8 +98,11 @@ internal static class QuorumCommand
     /// </summary>
     private static async Task AwaitRulesAsync(RunningCluster cluster)
     {
-        while (await cluster.CallAsync(AskAsync) is ({ IsChanging: true } or { Witness.IsEnrolled: false }) and var now)
+        while (true)
         {
+            var now = await cluster.CallAsync(AskAsync);
+            var isPending = now is { IsChanging: true } or { Witness.IsEnrolled: false };
+            if (!isPending) return;
             if (now.Witness is { IsEnrolled: false, Fault: not "" } witness)
                 throw new CommandFailure(
                     ExitCode.Unsatisfied,

@@ -35,8 +35,11 @@ internal static class QuorumText
         };
     }
 
-    public static string StateOf(WitnessReport witness) =>
-        witness.IsEnrolled ? "enrolled" : witness.IsReached ? "not-enrolled" : "unreachable";
+    public static string StateOf(WitnessReport witness)
+    {
+        if (witness.IsEnrolled) return "enrolled";
+        return witness.IsReached ? "not-enrolled" : "unreachable";
+    }
 
     private static void WriteTable(TextWriter output, string[] heading, IEnumerable<string[]> body)
     {

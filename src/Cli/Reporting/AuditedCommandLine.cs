@@ -15,23 +15,29 @@ internal static class AuditedCommandLine
     public static string Of(ParseResult parsed)
     {
         var words = new List<string>();
+        // These commands set only Ocf's own options, and never the parameters of an agent.
         var isOwn = parsed.Tokens is [{ Value: "property" or "constraint" or "quorum" or "node" or "cluster" }, ..];
         var settings = parsed.CommandResult.Children.OfType<ArgumentResult>()
             .Where(each => each.Argument.Arity.MaximumNumberOfValues > 1).SelectMany(each => each.Tokens).ToList();
         for (var i = 0; i < parsed.Tokens.Count; i++)
         {
             var token = parsed.Tokens[i];
-            isOwn |= token.Value is "op" or "meta" or "clone" or "promotable"
-                && (token.Type == TokenType.Command || settings.Exists(each => ReferenceEquals(each, token)));
+            // After one of these keywords, the remaining settings are Ocf's own too. The word is a keyword only as a
+            // subcommand or within the list of settings, and not, for example, as the id of a resource.
+            if (token.Value is "op" or "meta" or "clone" or "promotable")
+                isOwn |= token.Type == TokenType.Command || settings.Exists(each => ReferenceEquals(each, token));
             // Omit --socket and --force: the node itself records its name and whether the change was forced.
             if (token.Value == "--socket") i++;
             else if (token.Value != "--force") words.Add(Redact(token.Value, isOwn));
         }
 
         var line = string.Join(' ', words);
-        return line.Length <= MaxLength ? line : $"{string.Concat(line[..MaxLength].EnumerateRunes())}...";
+        if (line.Length <= MaxLength) return line;
+        // Enumerating the runes replaces half of a surrogate pair, which the cut may leave, with a valid character.
+        return $"{string.Concat(line[..MaxLength].EnumerateRunes())}...";
     }
 
+    /// <summary>Hides the value of a <c>NAME=VALUE</c> word if it may be a secret. Other words are unchanged.</summary>
     private static string Redact(string word, bool isOwn)
     {
         if (word.Split('=', 2) is not [var name, not "" and var value]) return word;

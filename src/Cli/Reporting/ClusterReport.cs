@@ -20,6 +20,7 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
     private readonly SortedDictionary<string, List<ReportFile>> _nodes = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
+    /// <summary>The parts that are missing from the report, each with the reason.</summary>
     public List<string> Gaps { get; } = [];
 
     public bool IsEmpty => _nodes.Count == 0;
@@ -28,7 +29,8 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
     {
         var cluster = ClusterFileReader.Read(local.ClusterFile, fileName: "").Value?.Cluster
             ?? throw new CommandFailure(
-            ExitCode.NotConnected, "--all needs the list of nodes: start this node, or name a valid --config");
+                ExitCode.NotConnected, "--all needs the list of nodes: start this node, or name a valid --config");
+        // If the local node did not answer, work out which node of the cluster file this machine is.
         var self = cluster.FindNode(local.Node) is { } answering
             ? NodeSet.Of(answering)
             : await Identity.FindAsync(cluster, dataDirectory: null, new HostNames(dataDirectory: null));
@@ -40,7 +42,11 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
             try
             {
                 var isLocal = self == NodeSet.Of(id);
-                foreach (var gap in isLocal ? local.Gaps : []) Warn(node, $"warning: the report lacks {gap}");
+                if (isLocal)
+                {
+                    foreach (var gap in local.Gaps) Warn(node, $"warning: the report lacks {gap}");
+                }
+
                 var files = isLocal ? local.Files() : await remote.FetchAsync(node, line => Warn(node, line), cancel);
                 lock (_gate) Add(node.Name, files, share);
             }
@@ -58,18 +64,24 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
     /// </summary>
     public void Add(string node, IEnumerable<ReportFile> files, int share)
     {
-        var kept = _nodes[node] = [];
+        var kept = new List<ReportFile>();
+        _nodes[node] = kept;
         var room = share;
         var fitted = files.Select(each => each.Name == SupportReport.Log ? each with { Text = Tail(each.Text) } : each);
-        foreach (var file in fitted.OrderBy(each => each.Name != SupportReport.Log).ThenBy(each => each.Text.Length))
-            if ((room -= file.Text.Length) >= 0) kept.Add(file);
+        var logFirst = fitted.OrderBy(each => each.Name != SupportReport.Log).ThenBy(each => each.Text.Length);
+        foreach (var file in logFirst)
+        {
+            room -= file.Text.Length;
+            if (room >= 0) kept.Add(file);
             else Gaps.Add($"{node}/{file.Name}: it is too large; run 'ocf report' on that node");
+        }
 
         string Tail(string log)
         {
             if (log.Length <= share / 4) return log;
             Gaps.Add($"the start of {node}/{SupportReport.Log}: it is too large; run 'ocf report' on that node");
-            return log.IndexOf('\n', log.Length - share / 4) is >= 0 and var end ? log[(end + 1)..] : "";
+            var lineEnd = log.IndexOf('\n', log.Length - share / 4);
+            return lineEnd >= 0 ? log[(lineEnd + 1)..] : "";
         }
     }
 
@@ -79,11 +91,12 @@ internal sealed class ClusterReport(SupportReport local, TextWriter warnings)
             + $"nodes: {string.Join(", ", _nodes.Keys)}\ntimeline.log is ordered by the clocks of the nodes\n"
             + string.Concat(Gaps.Select(gap => $"missing: {gap}\n"));
         yield return new ReportFile("summary.txt", local.Redact(summary));
-        yield return new ReportFile("timeline.log", LogTimeline.Merge(
-        [
-            .. from node in _nodes from file in node.Value where file.Name == SupportReport.Log
-               select (node.Key, file.Text),
-        ]));
+        var logs =
+            from node in _nodes
+            from file in node.Value
+            where file.Name == SupportReport.Log
+            select (node.Key, file.Text);
+        yield return new ReportFile("timeline.log", LogTimeline.Merge([.. logs]));
         foreach (var (node, files) in _nodes)
         foreach (var file in files)
             yield return file with { Name = $"{node}/{file.Name}" };

@@ -7,7 +7,10 @@ namespace Ocf.Cli;
 /// Runs <c>ocf report</c> on other nodes by SSH, as <c>crm_report</c> does. The cluster's own network is not used,
 /// because the node whose log is needed is often the one that has no daemon or no membership.
 /// </summary>
-/// <param name="login">The command that runs its last argument in a shell of a node.</param>
+/// <param name="login">
+/// The login command, such as <c>ssh</c>, which runs its last argument in a shell on another node. In it,
+/// <c>{address}</c> and <c>{node}</c> stand for the address and the name of that node.
+/// </param>
 /// <param name="options">The options to pass to <c>ocf report</c> on each node.</param>
 internal sealed class RemoteReports(string login, IReadOnlyList<string> options) : IDisposable
 {
@@ -27,17 +30,18 @@ internal sealed class RemoteReports(string login, IReadOnlyList<string> options)
 
     public void Dispose() => _children.Dispose();
 
-    /// <param name="warn">Receives the error output of the login command and of the node, if they succeed.</param>
+    /// <summary>
+    /// Fetches the report of one node. On success, <paramref name="warn"/> receives the last lines of the error output.
+    /// </summary>
     /// <exception cref="IOException">The report could not be fetched.</exception>
     public async Task<List<ReportFile>> FetchAsync(NodeConfiguration node, Action<string> warn, CancellationToken stop)
     {
         string[] remote = ["sh", "-c", Script, "sh", .. options];
-        var launch = Launch.Of(
-        [
-            .. login.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-                .Select(word => word.Replace("{address}", node.Address).Replace("{node}", node.Name)),
-            string.Join(' ', remote.Select(word => $"'{word.Replace("'", @"'\''")}'")),
-        ]);
+        var loginWords = login.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(word => word.Replace("{address}", node.Address).Replace("{node}", node.Name));
+        // The remote shell parses the command again, so every word is put in single quotes.
+        var quotedCommand = string.Join(' ', remote.Select(word => $"'{word.Replace("'", @"'\''")}'"));
+        var launch = Launch.Of([.. loginWords, quotedCommand]);
         var spec = new ChildSpec(launch.Path, launch.Arguments, launch.Environment, Input: "", Timeout, IsUrgent: false)
         {
             MaxOutput = MaxEncodedBytes,

@@ -34,9 +34,12 @@ internal static class ReportArchive
         var total = 0L;
         while (archive.GetNextEntry() is { } entry)
         {
-            if ((total += headerBytes + entry.Length) > MaxBytes)
+            total += headerBytes + entry.Length;
+            if (total > MaxBytes)
                 throw new InvalidDataException($"its archive has more than {MaxBytes >> 20} MiB");
-            if (entry.Name.Split('/') is not [_, .. [_, ..] path] || path.Any(each => each is "" or ".."))
+            // Drop the top-level folder. The rest of the path must not be empty, and must not escape that folder.
+            var path = entry.Name.Split('/')[1..];
+            if (path.Length == 0 || path.Any(each => each is "" or ".."))
                 throw new InvalidDataException("its archive has a file outside its folder");
             using var text = new StreamReader(entry.DataStream ?? Stream.Null);
             files.Add(new ReportFile(string.Join('/', path), text.ReadToEnd()));

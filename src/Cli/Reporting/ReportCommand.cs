@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf report</c>: a support archive of this node or of all, as <c>crm_report</c> makes one.</summary>
+/// <summary><c>ocf report</c>: writes a support archive of this node or of all nodes, like <c>crm_report</c>.</summary>
 internal static class ReportCommand
 {
     /// <param name="run">Runs another command of this program.</param>
@@ -66,6 +66,10 @@ internal static class ReportCommand
 
     private static string Absolute(string path) => Path.Combine(Environment.CurrentDirectory, path);
 
+    /// <summary>
+    /// Writes the archive, readable only by its owner, and prints its path. Null <paramref name="files"/> means that
+    /// nothing could be collected.
+    /// </summary>
     private static int Save(IEnumerable<ReportFile>? files, List<string> gaps, string? path, Terminal terminal)
     {
         foreach (var gap in gaps) terminal.Error.WriteLine($"warning: the report lacks {gap}");

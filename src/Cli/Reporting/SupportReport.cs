@@ -11,7 +11,7 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// Collects the state, configuration and log of one node for a support report. It needs no quorum, and lists each part
-/// that it cannot get in <c>Gaps</c>.
+/// that it cannot get in <see cref="Gaps"/>.
 /// </summary>
 /// <param name="run">Runs another command of this program.</param>
 internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<int>> run, CancellationToken stop)
@@ -104,6 +104,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         return [.. _files.Select(each => new ReportFile(each.Key, Redact(each.Value)))];
     }
 
+    /// <summary>Adds the files that come from the replicated state: configurations, histories and attributes.</summary>
     private async Task AddReplicatedAsync(Cluster node, CancellationToken limit)
     {
         AddConfiguration("cluster.yaml", (await node.Configuration.GetAsync(limit)).File);
@@ -124,8 +125,12 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
             where line.StartsWith("at=", StringComparison.Ordinal) || line.Contains($"key=\"{ClusterEntry.Prefix}")
             select FenceHistoryLine.Of(line) + "\n");
 
-        async Task AddAsync(string name, string prefix, Func<Entry, string> show) => _files[name] = string.Concat(
-            (await node.State.ListKnownAsync(prefix, limit)).Select(show).Select(all => all == "" ? "" : all + "\n"));
+        // Adds a file with one line for each entry under the prefix, except those that are formatted as empty.
+        async Task AddAsync(string name, string prefix, Func<Entry, string> show)
+        {
+            var found = await node.State.ListKnownAsync(prefix, limit);
+            _files[name] = string.Concat(found.Select(show).Select(line => line == "" ? "" : line + "\n"));
+        }
     }
 
     private void AddConfiguration(string name, byte[] file, string header = "")

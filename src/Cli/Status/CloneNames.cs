@@ -4,17 +4,20 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// pcs gives a clone an id of its own, such as <c>db-clone</c>. Here a clone has the id of its resource.
+/// Lets operators name a clone as pcs does. pcs gives a clone an id of its own, such as <c>db-clone</c>, whereas in Ocf
+/// a clone has the id of its resource.
 /// </summary>
 internal static class CloneNames
 {
     /// <summary>
     /// Returns the resource's id if the name is a pcs-style clone name, and otherwise the name unchanged.
     /// </summary>
-    public static string Resolve(this ClusterStatus status, string name) =>
-        ResourceTree.WithoutCloneEnding(name) is { } id
-        && !status.Resources.Any(each => each.Id == name || each.Group == name)
-        && status.Resources.Any(each => each.InClone is not null && each.IsPartOf(id))
-            ? id
-            : name;
+    public static string Resolve(this ClusterStatus status, string name)
+    {
+        if (ResourceTree.WithoutCloneEnding(name) is not { } id) return name;
+        var isExistingName = status.Resources.Any(each => each.Id == name || each.Group == name);
+        if (isExistingName) return name;
+        var isClone = status.Resources.Any(each => each.InClone is not null && each.IsPartOf(id));
+        return isClone ? id : name;
+    }
 }

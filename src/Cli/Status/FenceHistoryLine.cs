@@ -8,12 +8,15 @@ namespace Ocf.Cli;
 /// <summary>Formats an entry of the fencing history, as a sentence for people or as fields for scripts.</summary>
 internal static class FenceHistoryLine
 {
-    /// <summary>What the keys of the entries begin with.</summary>
+    /// <summary>The key prefix of the fencing history in the replicated state.</summary>
     public static string Prefix => StateTopic.PrefixOf(Topics.Fencing);
 
     private const string Time = "at=";
 
-    /// <summary>A terminal gets sentences. A pipe gets the fields, because the history has no other format.</summary>
+    /// <summary>
+    /// Prints an entry as a sentence on a terminal. A pipe gets the stored fields instead, because scripts have no
+    /// other machine-readable form of the history.
+    /// </summary>
     public static void Write(string entry, Terminal terminal)
     {
         if (!terminal.OutputIsLive || FenceHistory.Read(entry) is not [var attempt])
@@ -48,9 +51,10 @@ internal static class FenceHistoryLine
     /// <summary>Returns the entry's fields as the cluster stores them, but with a readable time.</summary>
     public static string Of(string entry)
     {
-        if (entry.Split(' ', 2) is not [var at, var rest] || !at.StartsWith(Time, StringComparison.Ordinal)
-            || !long.TryParse(at.AsSpan(Time.Length), CultureInfo.InvariantCulture, out var milliseconds))
-            return entry;
+        // An entry starts with "at=MILLISECONDS". Any other text is returned unchanged.
+        if (entry.Split(' ', 2) is not [var at, var rest]) return entry;
+        if (!at.StartsWith(Time, StringComparison.Ordinal)) return entry;
+        if (!long.TryParse(at.AsSpan(Time.Length), CultureInfo.InvariantCulture, out var milliseconds)) return entry;
         var time = milliseconds == 0 ? "(time unknown)     " : TimeOf(milliseconds);
         return $"{time} {rest}";
     }

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// <summary>Gives commands access to the node on this machine, through its control socket.</summary>
 internal static class LocalNode
 {
-    /// <summary>A node answers within milliseconds; one that does not is stuck.</summary>
+    /// <summary>The timeout of a call. A healthy node answers within milliseconds, so a slower one is stuck.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     public static Option<string?> SocketOption() => new("--socket")
@@ -29,7 +29,7 @@ internal static class LocalNode
     public static ClusterStatus Status(string? socket, CancellationToken stop = default) =>
         StatusAsync(socket, stop).GetAwaiter().GetResult();
 
-    /// <summary>The name of a node as the cluster spells it.</summary>
+    /// <summary>Returns a node's name as it is spelled in the cluster's configuration.</summary>
     public static string Spell(this ClusterStatus status, string node) =>
         NodeName.AsIn(status.Nodes.Select(each => each.Name), node);
 

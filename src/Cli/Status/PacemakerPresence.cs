@@ -7,6 +7,7 @@ namespace Ocf.Cli;
 /// <summary>Detects a Pacemaker that runs on Ocf's libraries, by the process group of its controllers.</summary>
 internal static class PacemakerPresence
 {
+    /// <summary>The name of the process group that Pacemaker's controller daemons join.</summary>
     private static readonly string Controllers = GroupName.Of("crmd\0"u8);
 
     public static async Task<bool> RunsAsync(Cluster cluster, CancellationToken stop)

@@ -4,13 +4,15 @@ using Ocf.Resources;
 namespace Ocf.Cli;
 
 /// <summary>Prints the resource list of the text status, under headings for clones and groups.</summary>
-/// <param name="waits">The status prints these in a section of their own, so this list does not repeat them.</param>
+/// <param name="waits">
+/// What the cluster is waiting for. The status prints that in a section of its own, so this list does not repeat it.
+/// </param>
 internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSummary> waits)
 {
     private const int MostNamed = 5;
     private const string CloneSuffix = "-clone";
 
-    /// <summary>Names the further resources to which a line applies.</summary>
+    /// <summary>Formats a note that the preceding line also applies to other resources.</summary>
     public static string SameFor(IEnumerable<string> others)
     {
         var all = others.ToList();
@@ -22,6 +24,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     {
         writer.WriteLine("Full List of Resources:");
         if (rows.Count == 0) WriteItem(depth: 0, "No resources");
+        // An obstacle is the reason why a resource cannot run. Each is printed once, under the first row that has it.
         var explained = waits.Select(wait => (wait.Subject, wait.Reason)).ToHashSet();
         var byObstacle = rows.Where(row => row.Resource.Obstacle != "")
             .Where(row => !explained.Contains((row.Resource.Group, row.Resource.Obstacle)))
@@ -38,7 +41,9 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
         }
     }
 
-    /// <summary>Writes the headings that begin with this row, and returns the number of headings above it.</summary>
+    /// <summary>
+    /// Writes the clone and group headings that start at this row, and returns the row's nesting depth below them.
+    /// </summary>
     private int WriteHeadings(ResourceRow row, ResourceRow? previous)
     {
         var clone = row.Resource.InClone;

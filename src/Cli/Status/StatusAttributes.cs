@@ -9,6 +9,7 @@ internal static class StatusAttributes
     public static async Task<IReadOnlyList<ListedAttribute>> ReadAsync(Cluster cluster, CancellationToken stop)
     {
         var (parts, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: null), stop);
+        // The answer comes in parts, and the first lists the nodes. The join orders the attributes by node.
         return
         [
             .. from node in parts[0].Nodes

@@ -5,7 +5,7 @@ using Ocf.StandIns;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf status</c>: the cluster as the node of this machine sees it.</summary>
+/// <summary><c>ocf status</c>: prints the state of the cluster as this machine's node sees it.</summary>
 internal static class StatusCommand
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
@@ -67,8 +67,10 @@ internal static class StatusCommand
     /// </summary>
     private static async Task<int> WatchAsync(string? socket, Form form, Terminal terminal, CancellationToken stop)
     {
+        // These ANSI sequences move the cursor home and erase the screen.
         var clear = terminal.OutputIsLive ? "\e[H\e[J" : "";
-        for (var last = ""; !IsOutputClosed(); await Task.Delay(WatchInterval, stop))
+        var last = "";
+        while (!IsOutputClosed())
         {
             try
             {
@@ -76,6 +78,7 @@ internal static class StatusCommand
                 // socket, would switch the watch to a different cluster.
                 socket ??= LocalNode.PathOf(socket: null);
                 var status = await ReadAsync(socket, form, stop);
+                // Detect changes in a text without the current time and the ages, which differ at every poll.
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };
                 var timeless = TextOf(status with { Details = details }, now: default);
@@ -85,10 +88,15 @@ internal static class StatusCommand
             }
             catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
             {
-                if (failure.Message == last) continue;
-                terminal.Output.Write(clear);
-                terminal.Error.WriteLine($"ocf: waiting: {last = failure.Message}");
+                if (failure.Message != last)
+                {
+                    last = failure.Message;
+                    terminal.Output.Write(clear);
+                    terminal.Error.WriteLine($"ocf: waiting: {last}");
+                }
             }
+
+            await Task.Delay(WatchInterval, stop);
         }
 
         return ExitCode.Success;
@@ -108,6 +116,9 @@ internal static class StatusCommand
     /// </summary>
     private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], count: 1, milliseconds: 0) > 0;
 
+    /// <summary>
+    /// Fetches the status, the attributes if requested, and the forecast of what the failure of each node would cost.
+    /// </summary>
     private static async Task<ClusterStatus> ReadAsync(string? socket, Form form, CancellationToken stop)
     {
         var status = await LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
@@ -116,6 +127,7 @@ internal static class StatusCommand
         if (status.IsOfEarlierRelease) return status;
         try
         {
+            // A cluster without resources or fence devices may only be providing membership to Pacemaker.
             if (status is { Resources: [], Details.Devices: [] }
                 && await LocalNode.CallAsync(socket, PacemakerPresence.RunsAsync, stop))
                 return WithUnknownSurvival(status with { IsBesidePacemaker = true }, "Pacemaker decides");

@@ -78,7 +78,8 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (!status.Warnings.Any()) return;
         Title("WARNINGS");
         var all = status.ToSnapshot().Findings;
-        // The members also know of some problems of a peer, such as "peer-disk-low" for its own "disk-low".
+        // A node's own problem, such as "disk-low", may also be reported by its peers, as "peer-disk-low". Drop the
+        // peers' reports in that case.
         var ownProblems = all.Select(each => ($"peer-{each.Code}", each.Node)).ToHashSet();
         var findings = all.Where(each => isFull || !ownProblems.Contains((each.Code, each.Subject)));
         foreach (var same in findings.GroupBy(each => (isFull ? each.Node : "", each.Text)))
@@ -117,9 +118,14 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         StateItem($"Current DC: {(status.Coordinator == "" ? "NONE" : coordinator)}");
         Item($"Last updated: {Words.TimeOf(now.ToUnixTimeSeconds())} UTC on {status.Details.Node}");
         if (status.Details is { ChangedAt: > 0 and var changed, ChangedBy: var by })
-            Item($"Last change: {Words.TimeOf(changed)} UTC{(by == "" ? "" : $" by {by}")}");
+        {
+            var author = by == "" ? "" : $" by {by}";
+            Item($"Last change: {Words.TimeOf(changed)} UTC{author}");
+        }
+
         Item($"{Words.Count(status.Nodes.Count, "node")} configured");
-        var disabled = rows.Count(row => row.Resource.IsDisabled) is > 0 and var count ? $" ({count} DISABLED)" : "";
+        var count = rows.Count(row => row.Resource.IsDisabled);
+        var disabled = count > 0 ? $" ({count} DISABLED)" : "";
         Item($"{Words.Count(rows.Count, "resource instance")} configured{disabled}");
         writer.WriteLine();
     }
@@ -178,6 +184,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         }
     }
 
+    /// <summary>Prints what the failure of each node would cost. Nodes with the same forecast share a line.</summary>
     private void WriteSurvival(IReadOnlyList<NodeSurvival> all, bool isAnyDown)
     {
         if (all.Count == 0) return;
@@ -193,7 +200,8 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
             {
                 var lost = outage.Down.Concat(outage.WithoutPrimary.Select(id => $"the primary of {id}"))
                     .Take(MostListed).ToList();
-                if (outage.Services - lost.Count is > 0 and var more) lost.Add(Words.Count(more, "more service"));
+                var more = outage.Services - lost.Count;
+                if (more > 0) lost.Add(Words.Count(more, "more service"));
                 Item($"{nodes}: WOULD LOSE {string.Join(", ", lost)}: {outage.Reason}");
                 Detail($"remedy: {outage.Remedy}");
             }
@@ -280,6 +288,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         foreach (var value in component.Values) Item($"{value.Name}: {Of(value)}");
     }
 
+    /// <summary>Lists the nodes in a given condition, with separate lines for members and remote nodes.</summary>
     private void Names(string title, ClusterStatus status, NodeCondition state)
     {
         foreach (var same in status.Nodes.Where(node => node.Condition == state).GroupBy(node => node.IsRemote))

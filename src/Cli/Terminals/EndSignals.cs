@@ -28,7 +28,9 @@ internal sealed class EndSignals : IDisposable
 
     private void On(PosixSignalContext context)
     {
+        // Suppress the signal's default action, which would end the process at once.
         context.Cancel = true;
-        if (_ends?.Invoke(context.Signal) != false) _ = _received.CancelAsync();
+        var shouldCancel = _ends is null || _ends(context.Signal);
+        if (shouldCancel) _ = _received.CancelAsync();
     }
 }

@@ -8,8 +8,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class NumberOption
 {
-    /// <param name="unit">The placeholder for the number in the help.</param>
-    /// <param name="defaultValue">The default value.</param>
+    /// <summary>Creates an option with a default. <paramref name="unit"/> is its placeholder in the help.</summary>
     public static Option<int> Create(
         string name, string unit, string description, int defaultValue, int least = 1, int most = int.MaxValue)
     {

@@ -1,9 +1,9 @@
 namespace Ocf.Cli;
 
-/// <summary>Says what to type in the place of a command of pcs that Ocf lacks.</summary>
+/// <summary>Suggests the Ocf equivalent when a user types a pcs command that Ocf does not have.</summary>
 internal static class PcsAdvice
 {
-    /// <returns>Null for any other words, and so for every command that Ocf has.</returns>
+    /// <summary>Returns the advice for a command line, or null if there is none, as for every Ocf command.</summary>
     public static string? For(IReadOnlyList<string> args) => args.ToArray() switch
     {
         ["-f", ..] or ["cluster", "cib" or "cib-push", ..] =>
@@ -43,6 +43,7 @@ internal static class PcsAdvice
         ["failcount", ..] => "'ocf status' shows the fail counts, and 'ocf resource cleanup' clears them",
         ["group", "list", ..] => "type 'ocf resource config'",
         ["relocate", ..] => "type 'ocf resource move ID NODE', and afterwards 'ocf resource clear ID'",
+        // The pattern [not '-', ..] matches a word that is not an option. Two of them mean several resources.
         ["enable" or "disable" or "delete" or "manage" or "unmanage", [not '-', ..], [not '-', ..], ..] =>
             "give one command for each resource",
         ["clear" or "cleanup" or "refresh", [not '-', ..], [not '-', ..] or "--node", ..] =>
@@ -50,7 +51,11 @@ internal static class PcsAdvice
         _ => null,
     };
 
-    private static string? ForOption(string[] words) => words.Skip(1).Select(word => (words[0], word) switch
+    /// <summary>Returns the advice for the first option of a <c>resource</c> command that only pcs has.</summary>
+    private static string? ForOption(string[] words) =>
+        words.Skip(1).Select(word => ForSingleOption(words[0], word)).FirstOrDefault(advice => advice is not null);
+
+    private static string? ForSingleOption(string subcommand, string word) => (subcommand, word) switch
     {
         ("move" or "ban", "--master" or "--promoted") =>
             "'ocf resource move ID NODE' moves the promoted role of a promotable clone, without that option; to keep "
@@ -62,7 +67,7 @@ internal static class PcsAdvice
         ("manage" or "unmanage", "--monitor") =>
             "type 'ocf resource meta ID maintenance=true', or 'maintenance=' to end that",
         _ => null,
-    }).FirstOrDefault(advice => advice is not null);
+    };
 
     private static string? ForConstraint(string[] words) => words switch
     {

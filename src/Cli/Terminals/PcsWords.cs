@@ -8,15 +8,15 @@ internal static class PcsWords
     public static IReadOnlyList<string> Translate(Command tree, IReadOnlyList<string> args) =>
         TranslateWait(tree, TranslateRole(TranslateOld([.. args])));
 
-    /// <summary>pcs 0.9 has options where later versions have keywords.</summary>
+    /// <summary>Translates the options of pcs 0.9 to the keywords that later versions of pcs use.</summary>
     private static string[] TranslateOld(string[] args) => args is ["resource", "create", ..]
         ? Array.ConvertAll(args, word => word switch { "--clone" => "clone", "--master" => "promotable", _ => word })
         : args;
 
     /// <summary>
-    /// Translates a change of <c>target-role</c> to <c>enable</c> or <c>disable</c>. Pacemaker disables a resource by
-    /// this attribute. In Ocf, disabling is a command, which an edit would leave in force if the file has
-    /// <c>Started</c> both before and after it.
+    /// Translates a change of <c>target-role</c>, by which Pacemaker disables a resource, to <c>enable</c> or
+    /// <c>disable</c>. In Ocf, <c>disable</c> is a command that does not change the cluster file. Editing the file to
+    /// say <c>Started</c> might therefore change nothing, and would leave the resource disabled.
     /// </summary>
     private static string[] TranslateRole(string[] args)
     {
@@ -39,7 +39,9 @@ internal static class PcsWords
     {
         if (!args.Any(word => word.Split('=')[0] == "--wait")) return args;
         var options = tree.Parse(args).CommandResult.Command.Options.Select(option => option.Name).ToList();
-        if (!options.Contains("--no-wait") || !options.Contains("--dry-run") || args.Contains("--no-wait")) return args;
+        // Only commands with both of these options are translated. They wait by default, so a bare --wait is dropped.
+        var canWait = options.Contains("--no-wait") && options.Contains("--dry-run");
+        if (!canWait || args.Contains("--no-wait")) return args;
         return
         [
             .. from word in args

@@ -10,12 +10,15 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
 {
     private const int BarWidth = 30;
     private const int FailuresNamed = 200;
+    private const int MaxLineLength = 79;
 
     private static readonly TimeSpan Refresh = TimeSpan.FromMilliseconds(100);
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _lock = new();
+    /// <summary>On a terminal, the earliest time of the next redraw. In a file, the time of the last line.</summary>
     private TimeSpan _next;
+
     private long _done;
     private int _width;
     private long _failures;
@@ -31,13 +34,20 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         }
     }
 
-    /// <summary>Reports a failure of a sweep on a line that is not overwritten.</summary>
+    /// <summary>
+    /// Reports a failed run on a line that is not overwritten. Does nothing if there is only one run, or if progress is
+    /// not shown.
+    /// </summary>
     public void NoteFailure(string text)
     {
         lock (_lock)
         {
-            if (total == 1 || !(terminal.ErrorIsLive || terminal.ProgressLogInterval is not null)) return;
-            if (++_failures > FailuresNamed + 1) return;
+            if (total == 1) return;
+            var showsProgress = terminal.ErrorIsLive || terminal.ProgressLogInterval is not null;
+            if (!showsProgress) return;
+            _failures++;
+            // The first failure beyond the limit prints a notice, and later ones print nothing.
+            if (_failures > FailuresNamed + 1) return;
             Clear();
             terminal.Error.WriteLine(_failures > FailuresNamed ? "further failures are named at the end" : text);
             terminal.Error.Flush();
@@ -54,7 +64,7 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
     {
         var full = (int)(BarWidth * done / Math.Max(1, total));
         var text = $"[{new string('#', full)}{new string('.', BarWidth - full)}] {done}/{total} {what}";
-        return text.Length <= 79 ? text : text[..79];
+        return text.Length <= MaxLineLength ? text : text[..MaxLineLength];
     }
 
     private void Redraw(string what)

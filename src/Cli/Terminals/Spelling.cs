@@ -2,7 +2,7 @@ using System.CommandLine.Parsing;
 
 namespace Ocf.Cli;
 
-/// <summary>Finds the word that a misspelt one was meant to be.</summary>
+/// <summary>Suggests corrections for misspelt words, for "did you mean" messages.</summary>
 internal static class Spelling
 {
     private const int MaxLength = 64;
@@ -25,9 +25,13 @@ internal static class Spelling
     {
         var names = new List<string>();
         for (SymbolResult? at = command; at is not null; at = at.Parent)
-            if (at is CommandResult outer)
-                names.AddRange(
-                    outer.Command.Options.Where(one => at == command || one.Recursive).Select(one => one.Name));
+        {
+            if (at is not CommandResult outer) continue;
+            // The options of a parent apply only if they are recursive.
+            var applicable = outer.Command.Options.Where(one => at == command || one.Recursive);
+            names.AddRange(applicable.Select(one => one.Name));
+        }
+
         return Nearest(word, names);
     }
 
@@ -44,6 +48,7 @@ internal static class Spelling
         return edits[from.Length, to.Length];
     }
 
+    /// <summary>Computes the distance between the first i letters of one word and the first j of the other.</summary>
     private static int Cheapest(int[,] edits, string from, string to, int i, int j)
     {
         var replaced = edits[i - 1, j - 1] + (from[i - 1] == to[j - 1] ? 0 : 1);

@@ -2,7 +2,10 @@ using System.CommandLine;
 
 namespace Ocf.Cli;
 
-/// <summary>The arguments of another program, which follow its name. They may be empty or look like options.</summary>
+/// <summary>
+/// A command-line argument that holds another program's name and arguments. The words are passed on unchanged, even if
+/// they are empty or look like options.
+/// </summary>
 internal sealed class VerbatimArguments(string name) : Argument<string[]>(name)
 {
     /// <summary>
@@ -13,10 +16,20 @@ internal sealed class VerbatimArguments(string name) : Argument<string[]>(name)
         for (var at = 0; at < args.Count && args[at] != "--"; at++)
         {
             var word = args[at];
-            if (command.Subcommands.FirstOrDefault(each => each.Name == word) is { } inner) command = inner;
-            else if (command.Options.Any(each => TakesValue(each, word))) at++;
+            if (command.Subcommands.FirstOrDefault(each => each.Name == word) is { } inner)
+            {
+                command = inner;
+            }
+            else if (command.Options.Any(each => TakesValue(each, word)))
+            {
+                at++; // Skip the option's value.
+            }
             else if (!word.StartsWith('-') || IsMistakenForHelp(word))
-                return command.Arguments is [.., VerbatimArguments] ? [.. args.Take(at), "--", .. args.Skip(at)] : args;
+            {
+                // This is the first positional word, which is the program's name if the command runs a program.
+                if (command.Arguments is not [.., VerbatimArguments]) return args;
+                return [.. args.Take(at), "--", .. args.Skip(at)];
+            }
         }
 
         return args;

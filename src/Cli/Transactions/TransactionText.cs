@@ -8,6 +8,7 @@ internal static class TransactionText
     public static string Line(TransactionInfo transaction, DateTimeOffset now)
     {
         var stores = string.Join(" and ", transaction.Stores);
+        // The superior is the external coordinator that decides the outcome of a subordinate transaction.
         var superior = $"the superior of branch {transaction.Superior?.Branch}";
         var state = transaction.Progress switch
         {

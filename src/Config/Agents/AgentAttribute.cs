@@ -3,8 +3,11 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A transient node attribute that a simulated agent sets. Its value depends on the state of the resource.
 /// </summary>
+/// <param name="Name">The name of the attribute.</param>
+/// <param name="Started">The value while the resource runs.</param>
 internal sealed record AgentAttribute(string Name, string Started)
 {
+    /// <summary>The value while the resource is promoted. Null means <see cref="Started"/>.</summary>
     public string? Promoted { get; init; }
 
     /// <summary>The value on a node that has lost its cable or its route.</summary>
@@ -13,10 +16,16 @@ internal sealed record AgentAttribute(string Name, string Started)
     /// <summary>The value while the resource is stopped. Null removes the attribute.</summary>
     public string? Stopped { get; init; }
 
+    /// <summary>How long a change is held back before it is written, like Pacemaker's attribute dampening.</summary>
     public TimeSpan Dampen { get; init; }
 
-    public string WhileActive(bool isPromoted, bool isReachable) =>
-        (isReachable ? null : Unreachable) ?? (isPromoted ? Promoted : null) ?? Started;
+    /// <summary>Returns the value while the resource runs. The value for an unreachable node has priority.</summary>
+    public string WhileActive(bool isPromoted, bool isReachable)
+    {
+        if (!isReachable && Unreachable is not null) return Unreachable;
+        if (isPromoted && Promoted is not null) return Promoted;
+        return Started;
+    }
 
     public static IReadOnlyList<AgentAttribute> Read(ValueReader values, YamlNode? node)
     {

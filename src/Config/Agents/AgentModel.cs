@@ -17,6 +17,7 @@ public sealed record AgentModel(SpanDistribution Start, SpanDistribution Stop, S
     /// <summary>Null if a demotion takes as long as a stop.</summary>
     public SpanDistribution? Demote { get; init; }
 
+    /// <summary>The probability that an action fails.</summary>
     public Probability Fails { get; init; }
 
     /// <summary>
@@ -26,7 +27,7 @@ public sealed record AgentModel(SpanDistribution Start, SpanDistribution Stop, S
 
     internal IReadOnlyList<AgentAttribute> Attributes { get; init; } = [];
 
-    /// <summary>How long that action takes.</summary>
+    /// <summary>Returns the distribution of an action's duration.</summary>
     public SpanDistribution Of(AgentAction action) => action switch
     {
         AgentAction.Start or AgentAction.MigrateTo => Start,

@@ -11,14 +11,19 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal static class FixedPoint
 {
-    private const long One = 1 << 16;
+    private const int FractionBits = 16;
+    private const long One = 1 << FractionBits;
 
+    /// <summary>ln(2) in fixed point.</summary>
     private const long NaturalLogOfTwo = 45426;
 
     /// <summary>The largest multiple of its minimum that a heavy-tailed draw may reach.</summary>
     private const long TailLimit = 1000;
 
+    /// <summary>The exponent from which a power of two exceeds <see cref="TailLimit"/>.</summary>
     private const int MaxPower = 10;
+
+    /// <summary>How many fractional bits of the exponent are part of the index into <see cref="PowerTable"/>.</summary>
     private const int KeptPlaces = 10;
 
     // 2 ^ (2 ^ -i) for i = 1, 2, ... with 16 fractional bits.
@@ -31,13 +36,10 @@ internal static class FixedPoint
     // Precomputed powers of two, indexed by the integer part and the first fractional bits of the exponent. The table
     // saves time, because every simulated packet may need a power.
     private static readonly int[] PowerTable =
-    [
-        .. from first in Enumerable.Range(0, MaxPower << KeptPlaces)
-           select (int)WithRoots(One << (first >> KeptPlaces), first << 16 - KeptPlaces, first: 0, KeptPlaces),
-    ];
+        [.. Enumerable.Range(0, MaxPower << KeptPlaces).Select(ComputeTableEntry)];
 
-    /// <summary>-ln(fraction / 2^32).</summary>
-    public static long NaturalLog(uint fraction) => BinaryLog(fraction) * NaturalLogOfTwo >> 16;
+    /// <summary>Returns -ln(fraction / 2^32).</summary>
+    public static long NaturalLog(uint fraction) => (BinaryLog(fraction) * NaturalLogOfTwo) >> FractionBits;
 
     /// <summary>
     /// Returns -log2(fraction / 2^32). The highest set bit gives the integer part, and each squaring gives one
@@ -46,28 +48,40 @@ internal static class FixedPoint
     public static long BinaryLog(uint fraction)
     {
         var whole = BitOperations.LeadingZeroCount(fraction) + 1;
-        var mantissa = (ulong)fraction << whole - 1;
+        // Normalise the mantissa to the range [1, 2), with 31 fractional bits.
+        var mantissa = (ulong)fraction << (whole - 1);
         long places = 0;
-        for (var place = 0; place < 16; place++)
+        for (var place = 0; place < FractionBits; place++)
         {
             mantissa = unchecked(mantissa * mantissa) >> 31;
+            // If the square has reached 2, the next bit of the logarithm is 1, and the mantissa is halved.
             var carry = unchecked((int)(mantissa >> 32));
             mantissa >>= carry;
-            places = places << 1 | (long)carry;
+            places = (places << 1) | (long)carry;
         }
 
-        return (whole << 16) - places;
+        return (whole << FractionBits) - places;
     }
 
     /// <summary>
-    /// Returns least * 2 ^ (log / exponent), capped so that one draw from the tail cannot take up a whole run.
+    /// Returns <paramref name="least"/> * 2 ^ (log / exponent), which is a draw from a Pareto distribution. The result
+    /// is capped, so that one draw from the tail cannot use up a whole run.
     /// </summary>
     public static long Power(long least, long log, long exponentThousandths)
     {
         var power = log * 1000 / exponentThousandths;
-        if (power >> 16 >= MaxPower) return least * TailLimit;
-        var factor = WithRoots(PowerTable[power >> 16 - KeptPlaces], power, KeptPlaces, end: 16);
-        return least * Math.Min(factor, TailLimit * One) >> 16;
+        if ((power >> FractionBits) >= MaxPower) return least * TailLimit;
+        // Look up the leading bits of the exponent in the table, and then apply its remaining bits.
+        var tableIndex = power >> (FractionBits - KeptPlaces);
+        var factor = WithRoots(PowerTable[tableIndex], power, KeptPlaces, end: FractionBits);
+        return (least * Math.Min(factor, TailLimit * One)) >> FractionBits;
+    }
+
+    private static int ComputeTableEntry(int index)
+    {
+        var wholePower = One << (index >> KeptPlaces);
+        var exponent = index << (FractionBits - KeptPlaces);
+        return (int)WithRoots(wholePower, exponent, first: 0, KeptPlaces);
     }
 
     /// <summary>
@@ -76,7 +90,14 @@ internal static class FixedPoint
     /// </summary>
     private static long WithRoots(long factor, long power, int first, int end)
     {
-        for (var i = first; i < end; i++) factor = factor * (One + (Roots[i] - One) * (power >> 15 - i & 1)) >> 16;
+        for (var i = first; i < end; i++)
+        {
+            var bit = (power >> (FractionBits - 1 - i)) & 1;
+            // The multiplier is the root if the bit is set, and otherwise one.
+            var multiplier = One + (Roots[i] - One) * bit;
+            factor = (factor * multiplier) >> FractionBits;
+        }
+
         return factor;
     }
 }

@@ -12,6 +12,6 @@ public interface IChoices
     /// </summary>
     int Open(string domain, string owner);
 
-    /// <summary>A number from 0 to <paramref name="count"/> - 1.</summary>
+    /// <summary>Returns the stream's next choice: a number from 0 to <paramref name="count"/> - 1.</summary>
     long Choose(int stream, long count);
 }

@@ -7,10 +7,14 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal readonly struct RandomSource(IChoices choices, string domain, string owner)
 {
+    /// <summary>The number 1 in the fixed-point format of <see cref="FixedPoint"/>.</summary>
+    private const int FixedPointOne = 65536;
+
     private readonly int _stream = choices.Open(domain, owner);
 
     public long Below(long count) => choices.Choose(_stream, count);
 
+    /// <summary>Draws a number in a range that includes both bounds.</summary>
     public long Between(long least, long most) => least + choices.Choose(_stream, most - least + 1);
 
     /// <summary>Returns true with the given probability. A certain or impossible event consumes no choice.</summary>
@@ -28,19 +32,24 @@ internal readonly struct RandomSource(IChoices choices, string domain, string ow
     {
         DistributionKind.Fixed => span.First.Ticks,
         DistributionKind.Uniform => Between(span.First.Ticks, span.Second.Ticks),
-        DistributionKind.Normal => Math.Max(0, span.First.Ticks + Bell() * span.Second.Ticks / 65536),
-        DistributionKind.Exponential => span.First.Ticks * FixedPoint.NaturalLog(RareFraction()) / 65536,
+        DistributionKind.Normal => Math.Max(0, span.First.Ticks + Bell() * span.Second.Ticks / FixedPointOne),
+        DistributionKind.Exponential => span.First.Ticks * FixedPoint.NaturalLog(RareFraction()) / FixedPointOne,
+        // Pareto.
         _ => FixedPoint.Power(span.First.Ticks, FixedPoint.BinaryLog(RareFraction()), span.ShapeThousandths),
     };
 
-    // The sum of twelve uniform draws has variance one. It approximates a normal distribution out to six standard
-    // deviations, and needs no logarithm.
+    /// <summary>
+    /// Draws from the standard normal distribution, in fixed point. The sum of twelve uniform draws has variance one,
+    /// approximates a normal distribution out to six standard deviations, and needs no logarithm.
+    /// </summary>
     private long Bell()
     {
         long sum = 0;
-        for (var i = 0; i < 12; i++) sum += choices.Choose(_stream, count: 65536);
-        return sum - 6 * 65536 + 6;
+        for (var i = 0; i < 12; i++) sum += choices.Choose(_stream, count: FixedPointOne);
+        // Subtract the mean of the sum, which is 12 * (FixedPointOne - 1) / 2.
+        return sum - 6 * FixedPointOne + 6;
     }
 
+    /// <summary>Draws a uniform fraction of 2^32. It is never zero, so that its logarithm exists.</summary>
     private uint RareFraction() => (uint)choices.Choose(_stream, uint.MaxValue) + 1;
 }

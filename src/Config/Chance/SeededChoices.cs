@@ -22,7 +22,9 @@ public sealed class SeededChoices(ulong seed) : IChoices
     public long Choose(int stream, long count)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
-        return count == 1 ? 0 : (long)Math.BigMul(_streams[stream].Next(), (ulong)count, out _);
+        if (count == 1) return 0;
+        // The high 64 bits of the 128-bit product scale the random number to the range from 0 to count - 1.
+        return (long)Math.BigMul(_streams[stream].Next(), (ulong)count, out _);
     }
 
     private static ulong Split(ref ulong state)
@@ -30,12 +32,13 @@ public sealed class SeededChoices(ulong seed) : IChoices
         unchecked
         {
             state += 0x9e3779b97f4a7c15;
-            var mixed = (state ^ state >> 30) * 0xbf58476d1ce4e5b9;
-            mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111eb;
-            return mixed ^ mixed >> 31;
+            var mixed = (state ^ (state >> 30)) * 0xbf58476d1ce4e5b9;
+            mixed = (mixed ^ (mixed >> 27)) * 0x94d049bb133111eb;
+            return mixed ^ (mixed >> 31);
         }
     }
 
+    /// <summary>The xoshiro256** generator. The four parameters are its mutable state.</summary>
     private struct Generator(ulong a, ulong b, ulong c, ulong d)
     {
         public ulong Next()

@@ -6,12 +6,13 @@ namespace Ocf.Scenarios;
 public static class StableHash
 {
     private const ulong Basis = 0xcbf29ce484222325;
+    private const ulong FnvPrime = 0x100000001b3;
 
     /// <summary>FNV-1a over the UTF-16 code units of a name.</summary>
     public static ulong Of(string text, ulong basis = Basis)
     {
         var hash = basis;
-        foreach (var unit in text) hash = unchecked((hash ^ unit) * 0x100000001b3);
+        foreach (var unit in text) hash = unchecked((hash ^ unit) * FnvPrime);
         return hash;
     }
 

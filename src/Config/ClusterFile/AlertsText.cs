@@ -3,7 +3,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes <c>alerts</c>.</summary>
+/// <summary>Reads and writes the <c>alerts</c> section of a cluster file.</summary>
 internal sealed class AlertsText(ValueReader values)
 {
     private static readonly (string, AlertKind)[] Kinds =
@@ -13,12 +13,16 @@ internal sealed class AlertsText(ValueReader values)
         alerts.Count == 0 ? null : new YamlSequence(Place: default, [.. alerts.Select(WriteAlert)]);
 
     /// <summary>Returns an error message if adding the alert would exceed a limit, and else null.</summary>
-    public static string? ExceededLimit(Alert alert, IEnumerable<Alert> others) =>
-        others.Append(alert).Sum(each => Math.Max(1, each.Recipients.Count)) > Alert.MaxRecipients
-            ? $"all alerts together have at most {Alert.MaxRecipients} recipients; let an agent take a list"
-        : AlertTarget.Of(alert).Any(each => each.CountBytes() > Alert.MaxBytes)
-            ? $"the settings of a recipient have at most {Alert.MaxBytes} bytes; give long values as 'NAME@file'"
-        : null;
+    public static string? ExceededLimit(Alert alert, IEnumerable<Alert> others)
+    {
+        // An alert without recipients counts as having one.
+        var recipientCount = others.Append(alert).Sum(each => Math.Max(1, each.Recipients.Count));
+        if (recipientCount > Alert.MaxRecipients)
+            return $"all alerts together have at most {Alert.MaxRecipients} recipients; let an agent take a list";
+        if (AlertTarget.Of(alert).Any(each => each.CountBytes() > Alert.MaxBytes))
+            return $"the settings of a recipient have at most {Alert.MaxBytes} bytes; give long values as 'NAME@file'";
+        return null;
+    }
 
     public IReadOnlyList<Alert> Read(YamlNode? node)
     {
@@ -42,6 +46,7 @@ internal sealed class AlertsText(ValueReader values)
             text.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.WordOf)));
         if (alert.Attributes.Count > 0) text.Add("select-attributes", MappingBuilder.Words(alert.Attributes));
         WriteOptions(text, alert.Options, AlertOptions.Default);
+        // A recipient without options of its own is written as a plain value instead of a mapping.
         var recipients =
             from each in alert.Recipients
             let full = WriteOptions(new MappingBuilder().Add("value", each.Value), each.Options, alert.Options).Mapping
@@ -93,6 +98,7 @@ internal sealed class AlertsText(ValueReader values)
 
     private AlertRecipient ReadRecipient(YamlNode node, AlertOptions inherited)
     {
+        // A recipient is either a plain value, which inherits the alert's options, or a mapping.
         if (values.Mapping(node as YamlMapping, "a recipient") is not { } given)
             return new(
                 ReadText(node, "a recipient")?.Value ?? "", inherited with { IsEnabled = true, Parameters = [] });

@@ -7,7 +7,12 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class ArbiterText
 {
-    /// <param name="isReal">False for a simulated arbiter, which needs no fingerprint.</param>
+    /// <summary>The number of hex digits in a fingerprint.</summary>
+    private const int FingerprintLength = 64;
+
+    /// <summary>
+    /// Reads the keys. <paramref name="isReal"/> is false for a simulated arbiter, which needs no fingerprint.
+    /// </summary>
     public static ArbiterAddress Read(ValueReader values, MappingReader given, bool isReal)
     {
         var host = values.Scalar(given.Require("host"), "'host'");
@@ -15,7 +20,10 @@ internal static class ArbiterText
             values.Diagnostics.Error(host.Place, Codes.BadName, $"'{host.Value}' is no host name or IP address");
         var port = values.Number(given.Get("port"), "'port'", ArbiterAddress.DefaultPort, least: 1, ushort.MaxValue);
         var fingerprint = values.Scalar(given.Get("fingerprint"), "'fingerprint'");
-        if (fingerprint?.Value is { } digits ? digits.Length != 64 || !digits.All(char.IsAsciiHexDigit) : isReal)
+        var isFingerprintValid = fingerprint?.Value is { } digits
+            ? digits.Length == FingerprintLength && digits.All(char.IsAsciiHexDigit)
+            : !isReal;
+        if (!isFingerprintValid)
             values.Diagnostics.Error(
                 fingerprint?.Place ?? given.Mapping.Place, fingerprint is null ? Codes.MissingKey : Codes.WrongType,
                 "an arbiter needs a 'fingerprint' of 64 hex digits; 'ocf arbiter status' on the arbiter prints it");

@@ -2,10 +2,13 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>clone</c>, with Pacemaker's names and defaults.</summary>
+/// <summary>Reads the <c>clone</c> key of a resource or group, with Pacemaker's option names and defaults.</summary>
 internal static class CloneReader
 {
-    /// <param name="nodes">How many nodes the cluster has.</param>
+    /// <summary>
+    /// Reads the options of an anonymous clone, or returns null if there are none. <paramref name="nodes"/> is the
+    /// number of nodes in the cluster, and <paramref name="where"/> names the resource in messages.
+    /// </summary>
     public static CloneOptions? Read(ValueReader values, YamlNode? node, string where, int nodes)
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
@@ -13,6 +16,7 @@ internal static class CloneReader
         var promoted = ReadPromotedMax(values, clone, where, nodes);
         var options = ResourceOptions.Clone.Read(values, clone, ResourceOptions.Clone.Defaults);
         var min = values.Number(clone.Get("clone-min"), "'clone-min'", otherwise: 0, least: 0, max);
+        // Only validate this flag, and mark its key as known.
         values.Flag(clone.Get("globally-unique"), "'globally-unique'", otherwise: false);
         foreach (var key in (string[])["clone-node-max", "promoted-node-max"])
             if (clone.Get(key) is { } most and not YamlScalar { Value: "1" })
