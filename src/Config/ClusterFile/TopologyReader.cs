@@ -11,6 +11,10 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
 {
     private const string All = "all";
 
+    /// <summary>
+    /// Reads the levels of all nodes. Each key is the name of a node, or <c>all</c> for the nodes that have no key of
+    /// their own.
+    /// </summary>
     public IReadOnlyList<FencingLevel> Read(YamlNode? node)
     {
         var levels = new List<FencingLevel>();
@@ -21,9 +25,9 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
                 own += target;
         foreach (var (key, value) in topology.Mapping.Entries)
         {
-            var targets = key.Value == All ? nodes.Ids - own
-                : nodes.TryFind(key.Value) is { } target ? NodeSet.Of(target)
-                : NodeSet.Empty;
+            var targets = NodeSet.Empty;
+            if (key.Value == All) targets = nodes.Ids - own;
+            else if (nodes.TryFind(key.Value) is { } target) targets = NodeSet.Of(target);
             foreach (var item in values.List(value, $"the levels of '{key.Value}'"))
                 levels.AddRange(ReadLevel(item, targets));
         }
@@ -31,6 +35,7 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
         return levels;
     }
 
+    /// <summary>Reads one level, and returns a copy for each target. Returns none if a device is unknown.</summary>
     private List<FencingLevel> ReadLevel(YamlNode node, NodeSet targets)
     {
         IReadOnlyList<YamlNode> items = node is YamlSequence list ? list.Items : [node];
@@ -38,7 +43,8 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
         foreach (var item in items)
             if (values.Scalar(item, "a device of a level") is { } id && Find(id) is { } device)
                 found.Add(device);
-        if (items.Count is 0 or > FencingLevel.MaxDevices || found.Distinct().Count() != found.Count)
+        var hasDuplicates = found.Distinct().Count() != found.Count;
+        if (items.Count is 0 or > FencingLevel.MaxDevices || hasDuplicates)
             values.Diagnostics.Error(
                 node.Place, Codes.OutOfBounds, $"a level has 1 to {FencingLevel.MaxDevices} different devices");
         var levels = new List<FencingLevel>();

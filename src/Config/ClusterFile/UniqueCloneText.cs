@@ -4,7 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes a globally unique <c>clone</c> and a <c>bundle</c>, and makes their instances.</summary>
+/// <summary>
+/// Reads and writes the cluster file's sections for a globally unique <c>clone</c> and for a <c>bundle</c>. Both
+/// describe a template group (the pattern), which is expanded into numbered instances.
+/// </summary>
 public static class UniqueCloneText
 {
     private const string FirstAddress = "ip-range-start";
@@ -22,7 +25,9 @@ public static class UniqueCloneText
             var instance = new CloneInstance(clone, number);
             var address = AddressOf(clone, number);
             var members = new List<Resource>();
-            foreach (var member in address is null ? clone.Pattern.Members : [Address(clone), .. clone.Pattern.Members])
+            // An instance of a bundle with a network gets an IP address resource as its first member.
+            var templates = address is null ? clone.Pattern.Members : [Address(clone), .. clone.Pattern.Members];
+            foreach (var member in templates)
                 members.Add(member with
                 {
                     Index = index++,
@@ -41,7 +46,7 @@ public static class UniqueCloneText
         ValueReader values, YamlNode? node, string where, ResourceGroup pattern, int nodes)
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
-        clone.Get("globally-unique");
+        clone.Get("globally-unique"); // Marks the key as known, so that Finish does not report it.
         var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodes, least: 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(
             clone.Get("clone-node-max"), "'clone-node-max'", otherwise: 1, least: 1, UniqueClone.MostInstances);
@@ -98,21 +103,28 @@ public static class UniqueCloneText
         return read;
     }
 
+    /// <summary>Returns the section's key, which is <c>clone</c> or <c>bundle</c>, and its content.</summary>
     internal static (string Key, YamlMapping Value) Write(UniqueClone clone)
     {
         var text = new MappingBuilder();
         if (!clone.IsBundle)
-            return ("clone", text.AddFlag("globally-unique", true).Add("clone-max", $"{clone.Max}")
+        {
+            var cloneSection = text.AddFlag("globally-unique", true)
+                .Add("clone-max", $"{clone.Max}")
                 .AddUnless(clone.NodeMax == 1, "clone-node-max", $"{clone.NodeMax}")
                 .AddFlag("promotable", clone.PromotedMax > 0)
                 .AddUnless(clone.PromotedMax <= 1, "promoted-max", $"{clone.PromotedMax}")
                 .AddUnless(clone.PromotedNodeMax == 1, "promoted-node-max", $"{clone.PromotedNodeMax}")
-                .AddFlag("ordered", clone.IsOrdered).Mapping);
+                .AddFlag("ordered", clone.IsOrdered);
+            return ("clone", cloneSection.Mapping);
+        }
+
         var network = new MappingBuilder();
         foreach (var (key, value) in clone.Network) network.Add(key, value);
-        return ("bundle", text.Add("replicas", $"{clone.Max}")
+        var bundleSection = text.Add("replicas", $"{clone.Max}")
             .AddUnless(clone.NodeMax == 1, "replicas-per-host", $"{clone.NodeMax}")
-            .AddUnlessEmpty("network", network).Mapping);
+            .AddUnlessEmpty("network", network);
+        return ("bundle", bundleSection.Mapping);
     }
 
     private static KeyValuePair<string, string> Fill(
@@ -122,6 +134,7 @@ public static class UniqueCloneText
         return new(parameter.Key, value.Replace("${address}", address ?? "${address}", StringComparison.Ordinal));
     }
 
+    /// <summary>Creates the template of the resource that holds the IP address of each instance.</summary>
     private static Resource Address(UniqueClone bundle) => ResourceOptions.Defaults with
     {
         Id = $"{bundle.Id}-ip",
@@ -142,8 +155,11 @@ public static class UniqueCloneText
         var text = clone.Network.FirstOrDefault(each => each.Key == FirstAddress).Value;
         if (AddressText.Parse(text) is not { } first) return null;
         var bytes = first.GetAddressBytes();
-        var sum = (new BigInteger(bytes, isUnsigned: true, isBigEndian: true) + number).ToByteArray(true, true);
+        // Treat the address as one big number, so that the addition carries from byte to byte.
+        var numericAddress = new BigInteger(bytes, isUnsigned: true, isBigEndian: true) + number;
+        var sum = numericAddress.ToByteArray(isUnsigned: true, isBigEndian: true);
         if (sum.Length > bytes.Length) return null;
-        return new IPAddress([.. new byte[bytes.Length - sum.Length], .. sum]).ToString();
+        var leadingZeros = new byte[bytes.Length - sum.Length];
+        return new IPAddress([.. leadingZeros, .. sum]).ToString();
     }
 }

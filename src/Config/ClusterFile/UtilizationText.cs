@@ -13,8 +13,8 @@ internal static class UtilizationText
         {
             if (Names.Check(key.Value, "name of a capacity") is { } wrong)
                 values.Diagnostics.Error(key.Place, Codes.BadName, wrong);
-            amounts.Add(
-                KeyValuePair.Create(key.Value, values.Number(value, $"'{key.Value}'", otherwise: 0, least: 0, Most)));
+            var amount = values.Number(value, $"'{key.Value}'", otherwise: 0, least: 0, Most);
+            amounts.Add(KeyValuePair.Create(key.Value, amount));
         }
 
         return amounts;

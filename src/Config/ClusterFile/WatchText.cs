@@ -2,7 +2,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes <c>watch</c> of a resource.</summary>
+/// <summary>
+/// Reads and writes the <c>watch</c> section of a resource, which configures failure detection beyond the regular
+/// monitor: further monitors, heartbeats, and a pid file, cgroup or file to observe.
+/// </summary>
 internal static class WatchText
 {
     private const int MaxDepth = 100;
@@ -22,7 +25,8 @@ internal static class WatchText
         {
             Monitors = [.. ReadMonitors(values, text.Get("monitors"), resource.MonitorTimeout)],
             Failures = failures,
-            Window = values.Number(text.Get("out-of"), "'out-of'", failures, failures, WatchOptions.MaxWindow),
+            Window = values.Number(
+                text.Get("out-of"), "'out-of'", otherwise: failures, least: failures, WatchOptions.MaxWindow),
         };
         if (text.Get("reports") is null) watch = watch with { TakesReports = DefaultsOf(watch).TakesReports };
         text.Finish();
@@ -48,6 +52,7 @@ internal static class WatchText
             .AddOptions(ResourceOptions.Watch, watch, DefaultsOf(watch));
     }
 
+    /// <summary>Returns the defaults. Reports are on if heartbeats are expected, as a heartbeat is a report.</summary>
     private static WatchOptions DefaultsOf(WatchOptions watch) =>
         WatchOptions.None with { TakesReports = watch.HeartbeatTimeout > TimeSpan.Zero };
 
@@ -65,6 +70,7 @@ internal static class WatchText
         }
     }
 
+    /// <summary>Returns each invalid or contradictory option, as its key and the rest of the error message.</summary>
     private static IEnumerable<(string Key, string Fault)> FaultsOf(WatchOptions watch, TimeSpan plain)
     {
         if (watch.Monitors.Count > WatchOptions.MaxMonitors)
@@ -82,7 +88,7 @@ internal static class WatchText
             yield return ("reports", "cannot be false beside 'heartbeat-timeout': a heartbeat is a report");
         (string, string)[] paths = [("pid-file", watch.PidFile), ("cgroup", watch.Cgroup), ("file", watch.File)];
         foreach (var (key, path) in paths)
-            if (path is not ("" or ['/', ..]))
+            if (path != "" && !path.StartsWith('/'))
                 yield return (key, "must be a path that begins with '/'");
     }
 }

@@ -11,6 +11,7 @@ internal static class ZoneCheck
 {
     private const int MaxLength = 100;
 
+    /// <summary>Reads a node's <c>zone</c>, a path such as <c>east/rack1</c>. Returns "" if there is none.</summary>
     public static string Read(ValueReader values, YamlNode? node)
     {
         if (values.Scalar(node, "'zone'") is not { } zone) return "";
@@ -28,9 +29,13 @@ internal static class ZoneCheck
     {
         if (diagnostics.HasErrors) return;
         var zones = ZoneTree.PathsOf(cluster.Nodes);
-        foreach (var node in zones.Count > 0 ? nodes : [])
-            if (FaultOf(node, zones) is { } fault)
-                diagnostics.Error(node.Place, Codes.BadCluster, fault);
+        if (zones.Count > 0)
+        {
+            foreach (var node in nodes)
+                if (FaultOf(node, zones) is { } fault)
+                    diagnostics.Error(node.Place, Codes.BadCluster, fault);
+        }
+
         if (zones.Count > ZoneTree.MaxZones)
             diagnostics.Error(
                 nodes[0].Place, Codes.BadCluster,
@@ -42,6 +47,7 @@ internal static class ZoneCheck
         if (cluster.Groups.Any(each => each.IsScoped)) CheckScopes(cluster, zones, file, diagnostics);
     }
 
+    /// <summary>Returns the quoted name of a quorum option that counts nodes and ignores zones, or null.</summary>
     public static string? CountsNodes(QuorumOptions quorum) => quorum switch
     {
         { TwoNode: true } => "'two-node'",
@@ -50,15 +56,18 @@ internal static class ZoneCheck
         _ => null,
     };
 
+    /// <summary>Reports the first error of each resource that has a <c>quorum-scope</c>.</summary>
     private static void CheckScopes(
         ClusterConfiguration cluster, IReadOnlyList<string> zones, YamlMapping file, Diagnostics diagnostics)
     {
         var ofConstraints = FaultsOfConstraints(cluster).ToLookup(each => IdInFile(each.Group), each => each.Fault);
         var written = file.ItemsOf("resources").OfType<YamlMapping>().ToLookup(each => each.TextOf("id"));
+        // The instances of a unique clone share one entry in the file, so only the first one is checked.
         foreach (var group in cluster.Groups.Where(each => each is { IsScoped: true, Instance: null or { Number: 0 } }))
         {
             var id = IdInFile(group);
-            if (FaultsOf(group, cluster, zones).Concat(ofConstraints[id]).FirstOrDefault() is not { } fault) continue;
+            var errors = FaultsOf(group, cluster, zones).Concat(ofConstraints[id]);
+            if (errors.FirstOrDefault() is not { } fault) continue;
             var resource = written[id].FirstOrDefault();
             var scope = (resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file;
             diagnostics.Error(scope.Place, Codes.Contradiction, $"'quorum-scope' of '{id}' {fault}");
@@ -84,6 +93,7 @@ internal static class ZoneCheck
             : $"the zone {node.Zone} has both nodes and zones; put '{node.Name}' into one of those, such as {inner}";
     }
 
+    /// <summary>Returns the reasons why the cluster could not obey the group's <c>quorum-scope</c>.</summary>
     private static IEnumerable<string> FaultsOf(
         ResourceGroup group, ClusterConfiguration cluster, IReadOnlyList<string> zones)
     {
@@ -118,6 +128,10 @@ internal static class ZoneCheck
         ResourceGroup GroupWith(string id) => cluster.Groups[cluster.FindGroupWith(id)];
     }
 
+    /// <summary>
+    /// Returns the pairs in which one resource cannot run without the other, because of a mandatory colocation or
+    /// order. In an order of stops, the dependent resource comes first. In an order of starts, it comes last.
+    /// </summary>
     private static IEnumerable<(string Dependent, string Needed)> Needs(ClusterConfiguration cluster) =>
     [
         .. from each in cluster.Colocations where each.Score >= Score.Infinity select (each.Dependent, each.Primary),

@@ -11,7 +11,10 @@ internal enum ParameterKind
     Members,
 }
 
-/// <summary>A checked argument: nodes with a quantifier, or indices of resources or of a step.</summary>
+/// <summary>
+/// A type-checked argument of a function in a condition. For a parameter of nodes, it has the nodes and a quantifier.
+/// For a parameter of resources or of a step, it has their indices. The other properties are unused.
+/// </summary>
 internal readonly record struct Argument(NodesNode Nodes, Quantifier Quantifier, int[] Indices)
 {
     public Argument(int[] indices)

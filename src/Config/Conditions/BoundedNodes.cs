@@ -21,7 +21,12 @@ internal sealed class BoundedSum(Func<NodeId, CountBounds> ask, NodesNode nodes)
         if (nodes.Bounds(scope) is not { } meant) return null;
         var sum = default(CountBounds);
         foreach (var node in meant.Possible)
-            sum += meant.Certain.Contains(node) ? ask(node) : ask(node) with { Least = 0 };
+        {
+            var count = ask(node);
+            // A node that may not be in the set raises only the upper bound.
+            sum += meant.Certain.Contains(node) ? count : count with { Least = 0 };
+        }
+
         return sum;
     }
 }

@@ -17,9 +17,11 @@ public static class ClusterFacts
         var quorate = false;
         foreach (var node in facts.Nodes - facts.RemoteNodes) quorate |= facts.Quorate(node);
         View? common = null;
+        // Compare the views of the quorate nodes or, if there are none, of the running nodes.
         foreach (var node in facts.Nodes - facts.RemoteNodes)
         {
-            if (quorate ? !facts.Quorate(node) : !facts.IsUp(node)) continue;
+            var isRelevant = quorate ? facts.Quorate(node) : facts.IsUp(node);
+            if (!isRelevant) continue;
             if (facts.ViewOf(node) is not { } view) return NodeSet.Empty;
             if (common is not null && common.Id != view.Id) return NodeSet.Empty;
             common = view;
@@ -49,10 +51,16 @@ public static class ClusterFacts
     {
         var members = nodes - facts.RemoteNodes;
         var first = members.IsEmpty ? null : facts.ViewOf(members.Lowest);
-        if (first is null || (first.Nodes | first.Remotes) - besides != nodes) return false;
+        if (first is null) return false;
+        var nodesInView = first.Nodes | first.Remotes;
+        if (nodesInView - besides != nodes) return false;
         foreach (var node in nodes)
-            if (members.Contains(node) ? facts.ViewOf(node)?.Id != first.Id : !facts.Quorate(node))
-                return false;
+        {
+            // A remote node has no view of its own. It is quorate while it is attached.
+            var sharesView = members.Contains(node) ? facts.ViewOf(node)?.Id == first.Id : facts.Quorate(node);
+            if (!sharesView) return false;
+        }
+
         return true;
     }
 
@@ -93,13 +101,17 @@ public static class ClusterFacts
         return facts.ActiveOn(resources).Count == 1;
     }
 
-    /// <summary>How many of these resources, or of all where none are named, are active on a node.</summary>
+    /// <summary>Counts how many of these resources are active on a node. Null stands for all resources.</summary>
     public static int CountActiveOn(this IFacts facts, NodeId node, int[]? resources)
     {
         var count = 0;
-        for (var i = 0; i < (resources?.Length ?? facts.ResourceCount); i++)
-            if (facts.ActiveOn(resources?[i] ?? i).Contains(node))
-                count++;
+        var resourceCount = resources?.Length ?? facts.ResourceCount;
+        for (var i = 0; i < resourceCount; i++)
+        {
+            var resource = resources is null ? i : resources[i];
+            if (facts.ActiveOn(resource).Contains(node)) count++;
+        }
+
         return count;
     }
 }

@@ -13,6 +13,8 @@ public sealed class Condition
 
     private readonly BooleanNode _root;
     private readonly IReadOnlyList<string> _nodeNames;
+
+    /// <summary>The subexpressions whose values an explanation shows, from left to right.</summary>
     private readonly List<ConditionNode> _parts = [];
 
     internal Condition(string text, Place place, BooleanNode root, IReadOnlyList<string> nodeNames)
@@ -68,8 +70,11 @@ public sealed class Condition
     internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 
     /// <summary>Returns whether the condition calls the function with that name.</summary>
-    internal bool Asks(string fact) =>
-        _parts.Exists(part => part.Text.Split('(') is [var name, _, ..] && name.Trim() == fact);
+    internal bool Asks(string fact) => _parts.Exists(part =>
+    {
+        var parenthesis = part.Text.IndexOf('(');
+        return parenthesis >= 0 && part.Text[..parenthesis].Trim() == fact;
+    });
 
     /// <summary>
     /// Returns a hash that changes when the result of <see cref="Explain"/> does, without allocating.
@@ -82,12 +87,14 @@ public sealed class Condition
         {
             var value = part switch
             {
-                BooleanNode truth => truth.Holds(scope) is { } holds ? holds ? 1UL : 0UL : null,
+                BooleanNode truth => truth.Holds(scope) switch { true => 1UL, false => 0UL, null => (ulong?)null },
                 NumberNode number => unchecked((ulong?)number.Value(scope)),
                 NodesNode nodes => nodes.Value(scope)?.Bits,
                 _ => null,
             };
-            digest = StableHash.Mix(StableHash.Mix(digest, value ?? 0), value is null ? 1UL : 2UL);
+            digest = StableHash.Mix(digest, value ?? 0);
+            // The second step makes an unknown value hash differently from zero.
+            digest = StableHash.Mix(digest, value is null ? 1UL : 2UL);
         }
 
         return digest;

@@ -112,6 +112,7 @@ internal sealed class ConditionBinder
             + $"here.{Suggestion.For(syntax.Name, _names.Nodes.Concat(_facts.Names))}");
     }
 
+    /// <summary>Binds <c>all</c>, <c>$node</c> or the name of a node. Returns null for any other name.</summary>
     private NodesNode? TryNodes(NameSyntax syntax)
     {
         if (syntax.Name == "all") return new ConstantNodes(_names.AllNodes);
@@ -160,7 +161,8 @@ internal sealed class ConditionBinder
                     $"unknown resource {Quote(syntax)} in "
                     + $"'{function.Name}'.{Hint(name, _names.Resources, "resources")}");
             case ParameterKind.Step:
-                if (name is not null && _names.FindStep(name) is var step and >= 0) return new Argument([step]);
+                var step = name is null ? -1 : _names.FindStep(name);
+                if (step >= 0) return new Argument([step]);
                 throw Wrong(
                     syntax,
                     Codes.UnknownStep,
@@ -191,6 +193,7 @@ internal sealed class ConditionBinder
         return new Argument(Nodes(syntax), Quantifier.Each);
     }
 
+    /// <summary>Suggests the name that was probably meant, or else lists the first ten known names.</summary>
     private static string Hint(string? name, IReadOnlyList<string> known, string what)
     {
         var hint = name is null ? "" : Suggestion.For(name, known);
@@ -206,8 +209,8 @@ internal sealed class ConditionBinder
         _ => "nodes",
     };
 
-    private string Quote(Syntax syntax) => syntax is BinarySyntax
-        ? $"this '{((BinarySyntax)syntax).Operator}'"
+    private string Quote(Syntax syntax) => syntax is BinarySyntax binary
+        ? $"this '{binary.Operator}'"
         : $"'{_text.Substring(syntax.At, syntax.Length)}'";
 
     private static ConditionException Wrong(Syntax syntax, string code, string message) =>

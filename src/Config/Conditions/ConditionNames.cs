@@ -22,7 +22,10 @@ internal sealed class ConditionNames(
 
     public NodeId? FindNode(string name) => cluster.FindNode(name);
 
-    /// <summary>The resource with that id, or all members of the group or of the instances with that id.</summary>
+    /// <summary>
+    /// Returns the indices of the resources that an id stands for: one resource, the members of a group, or the members
+    /// of all instances of a unique clone. Returns null if the id is unknown.
+    /// </summary>
     public int[]? FindResources(string id)
     {
         if (cluster.InstancesOf(id) is [_, ..] instances)

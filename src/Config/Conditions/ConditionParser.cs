@@ -37,7 +37,8 @@ internal sealed class ConditionParser
 
     private Syntax Implication()
     {
-        if (++_depth > MaxDepth)
+        _depth++;
+        if (_depth > MaxDepth)
             throw new ConditionException(Codes.ConditionSyntax, Current.At, length: 1, "this is nested too deeply");
         var left = Binary("or", () => Binary("and", Negation));
         if (Current.Is("implies"))
@@ -50,6 +51,7 @@ internal sealed class ConditionParser
         return left;
     }
 
+    /// <summary>Parses one or more operands that are joined by a left-associative operator.</summary>
     private Syntax Binary(string word, Func<Syntax> operand)
     {
         var left = operand();
@@ -65,7 +67,8 @@ internal sealed class ConditionParser
     private Syntax Negation()
     {
         if (!Current.Is("not")) return Comparison();
-        if (++_depth > MaxDepth)
+        _depth++;
+        if (_depth > MaxDepth)
             throw new ConditionException(Codes.ConditionSyntax, Current.At, length: 3, "this is nested too deeply");
         var sign = Take();
         var negated = new NotSyntax(sign.At, sign.Text.Length, Negation());
@@ -111,6 +114,7 @@ internal sealed class ConditionParser
         return new CallSyntax(token.At, End() - token.At, token.Text, arguments);
     }
 
+    /// <summary>Parses a comma-separated list, up to and including its closing bracket.</summary>
     private List<Syntax> Items(string close)
     {
         var items = new List<Syntax>();

@@ -35,6 +35,7 @@ public sealed class Fact
     /// <summary>Builds the expression node from the arguments and the source text.</summary>
     internal Func<Argument[], string, ConditionNode> Make { get; }
 
+    /// <summary>The number of arguments in words, for error messages.</summary>
     internal string CountText => (Least, Parameters.Count) switch
     {
         (1, 1) => "one argument",
@@ -82,14 +83,17 @@ public sealed class Fact
             return new NodeNumber((facts, node) => ask(facts, node, resources), given[0].Nodes) { Text = text };
         });
 
+    /// <summary>Defines a predicate on resources, which are identified by their indices.</summary>
     public static Fact OfResources(string name, string usage, Func<IFacts, int[], bool?> ask) => new(
         name, usage, [ParameterKind.Resource], least: 1,
         (given, text) => new FactNode(facts => ask(facts, given[0].Indices)) { Text = text });
 
+    /// <summary>Defines a count for resources.</summary>
     public static Fact OfResources(string name, string usage, Func<IFacts, int[], int?> ask) => new(
         name, usage, [ParameterKind.Resource], least: 1,
         (given, text) => new FactNumber(facts => ask(facts, given[0].Indices)) { Text = text });
 
+    /// <summary>Defines a function that maps resources to a set of nodes.</summary>
     public static Fact OfResources(string name, string usage, Func<IFacts, int[], NodeSet?> ask) => new(
         name, usage, [ParameterKind.Resource], least: 1,
         (given, text) => new FactNodes(facts => ask(facts, given[0].Indices)) { Text = text });

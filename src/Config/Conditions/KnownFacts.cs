@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Finds the facts of a testbed by their names.</summary>
+/// <summary>Looks up facts by name for <see cref="ConditionBinder"/>.</summary>
 internal sealed class KnownFacts(IReadOnlyList<Fact> facts)
 {
     /// <summary>Names that the language reserves for facts that are not implemented yet.</summary>

@@ -165,8 +165,11 @@ public static class LiveFacts
     /// Reads a gauge. Returns null if the value is too large for a condition's integers, as the revision is after a
     /// recovery.
     /// </summary>
-    private static int? NumberOf(IFacts facts, NodeId node, Gauge gauge) =>
-        (gauge.In(facts.StatusOf(node, gauge.Component)) ?? 0) is <= int.MaxValue and var number ? (int)number : null;
+    private static int? NumberOf(IFacts facts, NodeId node, Gauge gauge)
+    {
+        var number = gauge.In(facts.StatusOf(node, gauge.Component)) ?? 0;
+        return number <= int.MaxValue ? (int)number : null;
+    }
 
     private static int? FailCount(IFacts facts, int[] resources)
     {

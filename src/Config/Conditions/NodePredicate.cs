@@ -34,7 +34,8 @@ internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> ask, Quantifier 
 
         // Unknown answers make the result unknown only if they could still change it.
         var least = IsEnough(trueOf, meant.Count);
-        return least == IsEnough(trueOf + unknown, meant.Count) ? least : null;
+        var holdsAtBest = IsEnough(trueOf + unknown, meant.Count);
+        return least == holdsAtBest ? least : null;
     }
 
     /// <summary>

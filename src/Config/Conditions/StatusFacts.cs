@@ -36,9 +36,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         Count("promoted", some => Resources.PromotedOn(some).Count),
         Nodes("primary", Resources.PromotedOn),
         Count("failcount", Resources.FailCount),
-        Find("active_on(").AnsweredBy((given, text) => new BoundedSum(
-            node => Resources.CountActiveOn(node, given.Length > 1 ? given[1].Indices : null), given[0].Nodes)
-        { Text = text }),
+        Find("active_on(").AnsweredBy(CreateActiveOnNode),
         Predicate("standby", _nodes.IsStandby),
         Fact.Of("stable", UsageOf("stable"), _ => _nodes.IsStable),
         Number("awaited", _nodes.ClientsAwaitedBy),
@@ -52,6 +50,13 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     /// <exception cref="FormatException">The condition cannot be read.</exception>
     public (bool? Holds, string Explanation) Judge(string condition) =>
         Condition.Of(condition, ClusterOf(snapshot.Status), All).Evaluate();
+
+    /// <summary>Implements <c>active_on(nodes)</c> and <c>active_on(nodes, resource)</c>.</summary>
+    private BoundedSum CreateActiveOnNode(Argument[] given, string text)
+    {
+        var resources = given.Length > 1 ? given[1].Indices : null;
+        return new BoundedSum(node => Resources.CountActiveOn(node, resources), given[0].Nodes) { Text = text };
+    }
 
     private static Fact Predicate(string name, Func<NodeId, bool?> ask) =>
         Fact.OfNode(name, UsageOf($"{name}("), (_, node) => ask(node));
@@ -67,6 +72,9 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
 
     private static string UsageOf(string start) => Find(start).Usage;
 
+    /// <summary>
+    /// Finds a fact of <see cref="LiveFacts"/>. A word and a function may have the same name, as <c>members</c> does.
+    /// </summary>
     /// <param name="start">The name of a word, or the name of a function followed by an opening parenthesis.</param>
     private static Fact Find(string start) =>
         LiveFacts.All.First(each => each.Name + (each.Parameters.Count > 0 ? "(" : "") == start);

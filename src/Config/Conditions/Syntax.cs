@@ -21,11 +21,12 @@ internal sealed record NotSyntax(int At, int Length, Syntax Operand) : Syntax(At
 internal sealed record BinarySyntax(int At, int Length, string Operator, Syntax Left, Syntax Right) : Syntax(
     At, Length);
 
-/// <summary>Something is wrong with a condition, at a place in its text.</summary>
+/// <summary>A syntax or type error in a condition, with the span of the text that it refers to.</summary>
 internal sealed class ConditionException(string code, int at, int length, string message) : Exception(message)
 {
     public string Code { get; } = code;
 
+    /// <summary>The offset in the condition's text, counted from 0.</summary>
     public int At { get; } = at;
 
     public int Length { get; } = length;

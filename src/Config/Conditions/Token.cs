@@ -8,6 +8,7 @@ internal enum TokenKind
     End,
 }
 
+/// <summary>A token of the condition language. <paramref name="At"/> is its offset in the text.</summary>
 internal readonly record struct Token(TokenKind Kind, int At, string Text)
 {
     public bool Is(string text) => Kind is TokenKind.Name or TokenKind.Symbol && Text == text;
@@ -47,12 +48,14 @@ internal static class Tokens
             if (text.AsSpan(at).StartsWith(symbol))
                 return new Token(TokenKind.Symbol, at, symbol);
         var end = at;
-        while (end < text.Length && (char.IsAsciiLetterOrDigit(text[end]) || text[end] is '_' or '-' or '.' or '$'))
-            end++;
+        while (end < text.Length && IsNameCharacter(text[end])) end++;
         if (end == at) throw new ConditionException(Codes.ConditionSyntax, at, length: 1, Unexpected(text, at));
         var word = text[at..end];
         return new Token(word.All(char.IsAsciiDigit) ? TokenKind.Number : TokenKind.Name, at, word);
     }
+
+    private static bool IsNameCharacter(char character) =>
+        char.IsAsciiLetterOrDigit(character) || character is '_' or '-' or '.' or '$';
 
     private static string Unexpected(string text, int at) => text[at] switch
     {

@@ -26,20 +26,32 @@ internal abstract class PairNode(ConditionNode left, ConditionNode right) : Bool
 
 internal sealed class AndNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
-    public override bool? Holds(in Scope scope) =>
-        left.Holds(scope) is var first && first == false ? false : first & right.Holds(scope);
+    public override bool? Holds(in Scope scope)
+    {
+        var first = left.Holds(scope);
+        if (first == false) return false;
+        return first & right.Holds(scope);
+    }
 }
 
 internal sealed class OrNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
-    public override bool? Holds(in Scope scope) =>
-        left.Holds(scope) is var first && first == true ? true : first | right.Holds(scope);
+    public override bool? Holds(in Scope scope)
+    {
+        var first = left.Holds(scope);
+        if (first == true) return true;
+        return first | right.Holds(scope);
+    }
 }
 
 internal sealed class ImpliesNode(BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
-    public override bool? Holds(in Scope scope) =>
-        left.Holds(scope) is var first && first == false ? true : !first | right.Holds(scope);
+    public override bool? Holds(in Scope scope)
+    {
+        var first = left.Holds(scope);
+        if (first == false) return true;
+        return !first | right.Holds(scope);
+    }
 }
 
 internal sealed class CompareNumbers(Comparison comparison, NumberNode left, NumberNode right) : PairNode(left, right)
@@ -63,10 +75,14 @@ internal sealed class CompareNodes(bool equal, NodesNode left, NodesNode right) 
     }
 }
 
+/// <summary>Tests two boolean values for equality or inequality.</summary>
 internal sealed class CompareBooleans(bool equal, BooleanNode left, BooleanNode right) : PairNode(left, right)
 {
-    public override bool? Holds(in Scope scope) =>
-        left.Holds(scope) is { } one && right.Holds(scope) is { } other ? one == other == equal : null;
+    public override bool? Holds(in Scope scope)
+    {
+        if (left.Holds(scope) is not { } one || right.Holds(scope) is not { } other) return null;
+        return equal ? one == other : one != other;
+    }
 }
 
 /// <summary>A boolean fact that takes no nodes: <c>stable</c>, <c>done(step)</c>, <c>takeover(r)</c>.</summary>

@@ -7,6 +7,7 @@ internal sealed class ConstantNumber(int value) : NumberNode
     public override int? Value(in Scope scope) => value;
 }
 
+/// <summary>A numeric fact that takes no nodes: <c>active(vip)</c>.</summary>
 internal sealed class FactNumber(Func<IFacts, int?> ask) : NumberNode
 {
     public override int? Value(in Scope scope) => ask(scope.Facts);
@@ -35,6 +36,7 @@ internal sealed class LoopNodeNode : NodesNode
     public override NodeSet? Value(in Scope scope) => NodeSet.Of(scope.LoopNode);
 }
 
+/// <summary>A list such as <c>[alice, bob]</c>. Its value is unknown if that of any item is unknown.</summary>
 internal sealed class UnionNodes(IReadOnlyList<NodesNode> parts) : NodesNode
 {
     public override NodeSet? Value(in Scope scope)
@@ -50,6 +52,7 @@ internal sealed class UnionNodes(IReadOnlyList<NodesNode> parts) : NodesNode
     }
 }
 
+/// <summary>A fact whose value is a set of nodes: <c>dc</c>, <c>owner(vip)</c>.</summary>
 internal sealed class FactNodes(Func<IFacts, NodeSet?> ask) : NodesNode
 {
     public override NodeSet? Value(in Scope scope) => ask(scope.Facts);

@@ -9,6 +9,7 @@ internal sealed class Diagnostics(SourceText source)
     /// </summary>
     public const int MaxReported = 20;
 
+    /// <summary>The maximum number of diagnostics to store. Further errors are only counted.</summary>
     private const int MaxKept = 1000;
 
     private readonly List<Diagnostic> _all = [];

@@ -27,6 +27,7 @@ internal sealed class SourceText
 
     public int LineCount => _lines.Length;
 
+    /// <summary>Returns a line, counted from 1 and shortened for display, or "" if there is no such line.</summary>
     public string Line(int number)
     {
         if (number < 1 || number > _lines.Length) return "";
@@ -34,14 +35,18 @@ internal sealed class SourceText
         return line.Length <= MaxShownLength ? line : line[..MaxShownLength] + "...";
     }
 
-    /// <summary>Decodes strictly: a byte that is not UTF-8 is an error, not a question mark.</summary>
+    /// <summary>
+    /// Decodes UTF-8 and drops a byte order mark. If a byte is invalid, returns null and sets
+    /// <paramref name="badByte"/> to its index.
+    /// </summary>
     public static string? TryDecode(ReadOnlySpan<byte> bytes, out int badByte)
     {
         badByte = -1;
-        if (bytes.StartsWith("\uFEFF"u8)) bytes = bytes[3..];
+        var byteOrderMark = "\uFEFF"u8;
+        if (bytes.StartsWith(byteOrderMark)) bytes = bytes[byteOrderMark.Length..];
         try
         {
-            return new UTF8Encoding(false, true).GetString(bytes);
+            return new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true).GetString(bytes);
         }
         catch (DecoderFallbackException e)
         {

@@ -3,11 +3,15 @@ namespace Ocf.Scenarios;
 /// <summary>Finds the word that was probably meant.</summary>
 internal static class Suggestion
 {
+    private const int MaxListedWords = 10;
+
     /// <summary>Returns " Did you mean 'x'?", or an empty string if no known word is close.</summary>
     public static string For(string word, IEnumerable<string> known)
     {
         string? best = null;
-        var least = Math.Max(1, Math.Min(word.Length, 9) / 3) + 1;
+        // Allow one edit for every three letters, but at least one edit and at most three.
+        var maxDistance = Math.Clamp(word.Length / 3, 1, 3);
+        var least = maxDistance + 1;
         foreach (var each in known)
         {
             if (Math.Abs(each.Length - word.Length) >= least) continue;
@@ -27,7 +31,8 @@ internal static class Suggestion
         var hint = For(word, listed);
         if (hint != "") return hint;
         if (listed.Count == 0) return $" There are no {what}.";
-        return $" The {what} are {string.Join(", ", listed.Take(10))}{(listed.Count > 10 ? ", ..." : "")}.";
+        var ellipsis = listed.Count > MaxListedWords ? ", ..." : "";
+        return $" The {what} are {string.Join(", ", listed.Take(MaxListedWords))}{ellipsis}.";
     }
 
     /// <summary>
@@ -44,9 +49,10 @@ internal static class Suggestion
             for (var j = 1; j <= b.Length; j++)
             {
                 var cost = a[i - 1] == b[j - 1] ? 0 : 1;
-                var least = Math.Min(Math.Min(rows[i - 1, j], rows[i, j - 1]) + 1, rows[i - 1, j - 1] + cost);
-                if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-                    least = Math.Min(least, rows[i - 2, j - 2] + 1);
+                var insertOrDelete = Math.Min(rows[i - 1, j], rows[i, j - 1]) + 1;
+                var least = Math.Min(insertOrDelete, rows[i - 1, j - 1] + cost);
+                var isSwap = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
+                if (isSwap) least = Math.Min(least, rows[i - 2, j - 2] + 1);
                 rows[i, j] = least;
             }
         }

@@ -12,8 +12,12 @@ public static class AddedConstraints
     {
         var constraints = new MappingBuilder().Mapping;
         string? wrong = null;
+        // After the first error, the remaining constraints are skipped.
         foreach (var words in sentences.SelectMany(ByNode)) wrong ??= ConstraintTree.Add(ref constraints, words)?.Text;
-        return FileReader.Read(wrong is null ? YamlWriter.Write(constraints) : "{}", "--constraint", (root, values) =>
+
+        // Write the constraints as YAML and read them back, so that they are validated like those of a cluster file.
+        var yaml = wrong is null ? YamlWriter.Write(constraints) : "{}";
+        return FileReader.Read(yaml, "--constraint", (root, values) =>
         {
             if (wrong is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, wrong);
             NodeEntry[] nodes =
@@ -35,7 +39,10 @@ public static class AddedConstraints
         });
     }
 
-    /// <summary>Expands <c>prefers</c> or <c>avoids</c> into one location constraint for each node.</summary>
+    /// <summary>
+    /// Expands <c>location vip prefers alice=100 bob</c> into one constraint for each node, such as <c>location vip on
+    /// alice score=100</c>. With <c>avoids</c> the scores are negated. Any other constraint is returned unchanged.
+    /// </summary>
     private static IEnumerable<string[]> ByNode(string[] words)
     {
         if (words is not ["location", var id, "prefers" or "avoids", _, ..]) return [words];

@@ -10,14 +10,16 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     private const string Usage = "an edit is 'property set NAME=VALUE', 'constraint add CONSTRAINT', "
         + "'constraint remove CONSTRAINT' or 'resource update ID SETTING'; 'reconfigure' deletes and creates resources";
 
+    /// <summary>The edits that <see cref="Check"/> has found to be valid in sequence.</summary>
     private readonly List<string> _checked = [];
 
     /// <summary>
-    /// Checks that an edit is valid both by itself and after the edits checked before. Returns the error, or null.
+    /// Checks that an edit is valid after the edits checked before, or else by itself. Returns the error, or null.
     /// </summary>
     public string? Check(string command)
     {
-        if (Apply([.. _checked, command], out var why) is null) Apply([command], out why);
+        var afterEarlierEdits = Apply([.. _checked, command], out var why);
+        if (afterEarlierEdits is null) Apply([command], out why);
         else _checked.Add(command);
         return why;
     }
@@ -29,16 +31,21 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     /// <param name="commands">The edits, each written as the arguments of <c>ocf</c>.</param>
     public ClusterConfiguration? Apply(IReadOnlyList<string> commands, out string? why)
     {
+        // Plugins and components are not read again. They are copied from the original cluster at the end.
         var edited = file.Put("plugins", null).Put("components", null);
         foreach (var command in commands)
-            if ((why = Parse(command) is { } edit ? edit.Change(ref edited)?.Text : Usage) is not null)
-                return null;
-        var read = FileReader.Read(
-            YamlWriter.Write(edited), fileName: "",
-            (root, values) => values.Mapping(root, "the cluster") is { } mapping
-                ? new ClusterReader(
-                    values, added: []).Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration
-                : null);
+        {
+            if (Parse(command) is { } edit) why = edit.Change(ref edited)?.Text;
+            else why = Usage;
+            if (why is not null) return null;
+        }
+
+        var read = FileReader.Read(YamlWriter.Write(edited), fileName: "", (root, values) =>
+        {
+            if (values.Mapping(root, "the cluster") is not { } mapping) return null;
+            var reader = new ClusterReader(values, added: []);
+            return reader.Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration;
+        });
         if (read.Value is not { } next)
         {
             why = read.Diagnostics.First(each => each.Severity == Severity.Error).Message;
@@ -49,6 +56,7 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
         return why is null ? next with { Plugins = cluster.Plugins, Components = cluster.Components } : null;
     }
 
+    /// <summary>Parses a command. Returns null if it is unknown or lacks its arguments.</summary>
     private static FileEdit? Parse(string command) => command.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
     {
         ["property", "set", .. [_, ..] words] => new SetProperties(words),
@@ -71,6 +79,7 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
             : "use 'config: {disable}' or 'unmanage' instead of 'target-role', 'is-managed' and 'maintenance'";
     }
 
+    /// <summary>Returns the properties of a resource that must not change within a scenario.</summary>
     private static (string, CloneOptions?, string) IdentityOf(Resource resource) =>
         (resource.Id, resource.CloneOptions, resource.Instance is null ? "" : string.Join(' ', resource.Parameters));
 

@@ -14,29 +14,34 @@ public static class ClusterList
     public static IReadOnlyList<string> ConstraintsOf(string text) =>
         Read(text) is { } file ? [.. ConstraintTree.Describe(file)] : [];
 
+    /// <summary>Returns every cluster property of the schema, with its value in the file or else its default.</summary>
     public static IReadOnlyList<PropertyValue> PropertiesOf(string text)
     {
         var given = Read(text)?.Find("properties") as YamlMapping;
         using var schema = JsonDocument.Parse(EmbeddedFile.Schema);
-        return
-        [
-            .. from each in PropertiesIn(schema.RootElement).EnumerateObject()
-               let value = given?.Find(each.Name) switch
-               {
-                   YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
-                   YamlMapping pairs => string.Join(
-                       ' ', pairs.Entries.Select(pair => Describe(pair.Key.Value, pairs))),
-                   var other => (other as YamlScalar)?.Value,
-               }
-               select new PropertyValue(
-                   each.Name, value ?? $"{each.Value.GetProperty("default")}".ToLowerInvariant(), value is not null,
-                   each.Value.GetProperty("description").GetString() ?? ""),
-        ];
+        var properties = new List<PropertyValue>();
+        foreach (var property in PropertiesIn(schema.RootElement).EnumerateObject())
+        {
+            var writtenValue = FormatValue(given?.Find(property.Name));
+            var value = writtenValue ?? $"{property.Value.GetProperty("default")}".ToLowerInvariant();
+            var description = property.Value.GetProperty("description").GetString() ?? "";
+            properties.Add(new PropertyValue(property.Name, value, IsSet: writtenValue is not null, description));
+        }
+
+        return properties;
+
+        static string? FormatValue(YamlNode? node) => node switch
+        {
+            YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
+            YamlMapping pairs => string.Join(' ', pairs.Entries.Select(pair => Describe(pair.Key.Value, pairs))),
+            YamlScalar scalar => scalar.Value,
+            _ => null,
+        };
 
         static string Describe(string name, YamlMapping pairs)
         {
-            var value = pairs.TextOf(name) ?? "";
-            return $"{name}={(Secrets.IsSecret(name, value) ? Secrets.Masked : value)}";
+            var text = pairs.TextOf(name) ?? "";
+            return $"{name}={(Secrets.IsSecret(name, text) ? Secrets.Masked : text)}";
         }
     }
 
@@ -51,6 +56,7 @@ public static class ClusterList
     public static string? WithParameters(string text, Func<string, string, string> replace) =>
         Read(text) is { } file ? YamlWriter.Write(WithParameters(file, replace)) : null;
 
+    /// <summary>Passes every value that may be a secret through <paramref name="replace"/>, to mask it.</summary>
     internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
     {
         return InMapping(Settings(file), isParameter: false);
@@ -82,9 +88,14 @@ public static class ClusterList
         };
     }
 
+    /// <summary>
+    /// Finds the definitions of the cluster properties in the JSON schema. The middle <c>properties</c> is the key of
+    /// the cluster file, and the other two are the keyword of JSON Schema.
+    /// </summary>
     private static JsonElement PropertiesIn(JsonElement schema) => schema.GetProperty("definitions")
         .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
 
+    /// <summary>Parses YAML and ignores its errors. Returns null if the text is not a mapping.</summary>
     internal static YamlMapping? Read(string text)
     {
         var source = new SourceText(fileName: "", text);

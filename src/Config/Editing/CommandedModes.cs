@@ -11,17 +11,27 @@ internal static class CommandedModes
 
     private static readonly string[] Modes = ["fencing-disarmed", "maintenance-mode", "stop-all-resources"];
 
+    /// <summary>Returns the modes for which the text of a cluster file has a marker.</summary>
     public static IEnumerable<string> In(string file) =>
         Modes.Where(mode => file.Contains(Prefix + mode, StringComparison.Ordinal));
 
     /// <summary>Adds markers for the modes that a command has changed.</summary>
-    public static string Mark(string before, string after) => Modes
-        .Where(mode => ValueOf(mode, before) != ValueOf(mode, after)).Aggregate(after, WithMark);
+    public static string Mark(string before, string after)
+    {
+        var changedModes = Modes.Where(mode => ValueOf(mode, before) != ValueOf(mode, after));
+        return changedModes.Aggregate(after, WithMark);
+    }
 
-    /// <summary>Returns the file with the modes added that commands have switched on and that it omits.</summary>
-    public static string Keep(string running, string file) => In(running).Except(In(file))
-        .Where(mode => ValueOf(mode, running) == true && ValueOf(mode, file) is null)
-        .Aggregate(file, (text, mode) => WithMark(With(text, mode, true), mode));
+    /// <summary>
+    /// Returns a new file with each mode added that a command has switched on in the running file, unless the new file
+    /// sets or marks that mode itself.
+    /// </summary>
+    public static string Keep(string running, string file)
+    {
+        var unmarkedModes = In(running).Except(In(file));
+        var omittedModes = unmarkedModes.Where(mode => ValueOf(mode, running) == true && ValueOf(mode, file) is null);
+        return omittedModes.Aggregate(file, (text, mode) => WithMark(With(text, mode, true), mode));
+    }
 
     /// <summary>
     /// Adjusts an earlier revision for a rollback, so that it neither ends a mode that a command has set nor brings one
@@ -31,7 +41,8 @@ internal static class CommandedModes
     {
         foreach (var mode in In(running).Union(In(earlier)).ToArray())
         {
-            earlier = WithoutMark(With(earlier, mode, ValueOf(mode, running)), mode);
+            earlier = With(earlier, mode, ValueOf(mode, running));
+            earlier = WithoutMark(earlier, mode);
             if (In(running).Contains(mode)) earlier = WithMark(earlier, mode);
         }
 
@@ -55,6 +66,7 @@ internal static class CommandedModes
     public static string Prune(string file) =>
         In(file).Where(mode => ValueOf(mode, file) is null).Aggregate(file, WithoutMark);
 
+    /// <summary>Returns whether the file switches a mode on or off, or null if it does not set the mode.</summary>
     private static bool? ValueOf(string mode, string file)
     {
         if (!file.Contains(mode, StringComparison.Ordinal)) return null;
@@ -63,12 +75,20 @@ internal static class CommandedModes
         return (root?.Find("properties") as YamlMapping)?.FlagOf(mode);
     }
 
-    private static string With(string file, string mode, bool? value) => ValueOf(mode, file) == value
-        ? file
-        : new SetProperties([$"{mode}={value?.ToString().ToLowerInvariant()}"]).Change(file, out _) ?? file;
+    /// <summary>Returns the file with a mode switched on or off. A null value removes the property.</summary>
+    private static string With(string file, string mode, bool? value)
+    {
+        if (ValueOf(mode, file) == value) return file;
+        var edit = new SetProperties([$"{mode}={value?.ToString().ToLowerInvariant()}"]);
+        return edit.Change(file, out _) ?? file;
+    }
 
-    private static string WithMark(string file, string mode) =>
-        In(file).Contains(mode) ? file : $"{file}{(file.EndsWith('\n') ? "" : "\n")}{Prefix}{mode}\n";
+    private static string WithMark(string file, string mode)
+    {
+        if (In(file).Contains(mode)) return file;
+        var lineBreak = file.EndsWith('\n') ? "" : "\n";
+        return $"{file}{lineBreak}{Prefix}{mode}\n";
+    }
 
     private static string WithoutMark(string file, string mode) =>
         string.Join('\n', file.Split('\n').Where(line => line.Trim() != Prefix + mode));

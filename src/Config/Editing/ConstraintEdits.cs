@@ -27,6 +27,7 @@ public sealed record SetProperties(IReadOnlyList<string> Words) : FileEdit
             if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
                 return EditFault.Misread(
                     $"'{word}' is no property; write NAME=VALUE, such as no-quorum-policy=freeze");
+            // The environment is a nested mapping, whose variables are set one by one as KEY.VARIABLE=VALUE.
             if (name.Split('.', 2) is [EnvironmentText.Key, var variable])
             {
                 var before = file.Find("properties") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
@@ -36,6 +37,7 @@ public sealed record SetProperties(IReadOnlyList<string> Words) : FileEdit
             }
 
             file = file.Put("properties", name, value);
+            // 'routers' is a list, which the command separates by commas.
             if (name == "routers" && value != "" && file.Find("properties") is YamlMapping properties)
                 file = file.Put("properties", properties.Put(name, MappingBuilder.Words(value.Split(','))));
         }

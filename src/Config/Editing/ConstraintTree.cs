@@ -25,18 +25,20 @@ internal static class ConstraintTree
     }
 
     /// <summary>Lists the entries under <c>constraints</c> that name one of these ids.</summary>
-    public static IEnumerable<string> About(YamlMapping file, string[] ids) => Describe(
-        file.Put("resources", null).PutItems(Constraints,
-        [
-            .. file.ItemsOf(Constraints).OfType<YamlMapping>()
-                .Where(each => SubjectsOf(each).Any(words => ids.Contains(words[^1]) || IsChoiceOf(words, ids))),
-        ]));
+    public static IEnumerable<string> About(YamlMapping file, string[] ids)
+    {
+        var matching = file.ItemsOf(Constraints).OfType<YamlMapping>()
+            .Where(each => SubjectsOf(each).Any(subject => NamesAny(subject, ids)));
+        // Without the resources, Describe does not list the nodes that they prefer or avoid.
+        return Describe(file.Put("resources", null).PutItems(Constraints, [.. matching]));
+    }
 
     /// <summary>Adds a constraint. Returns the error, or null on success.</summary>
     public static EditFault? Add(ref YamlMapping file, IReadOnlyList<string> words)
     {
         if (words is ["location", var id, Prefers or Avoids, ..])
             return Score(ref file, id, words[2], [.. words.Skip(3)]);
+        // The words are the kind, the sentence, and at the end any number of NAME=VALUE options.
         var options = words.Reverse().TakeWhile(each => each.Contains('=')).Reverse().ToArray();
         var sentence = string.Join(' ', words.Skip(1).SkipLast(options.Length));
         if (words.Count < 2 || !Kinds.Contains(words[0]))
@@ -51,10 +53,15 @@ internal static class ConstraintTree
         return null;
     }
 
+    /// <summary>Removes a constraint, whatever its options are. Returns the error, or null on success.</summary>
     public static EditFault? Remove(ref YamlMapping file, IReadOnlyList<string> words)
     {
         if (words is ["location", var id, Prefers or Avoids, ..])
-            return Score(ref file, id, words[2], [.. words.Skip(3).Select(each => $"{each.Split('=')[0]}=")]);
+        {
+            var emptyScores = words.Skip(3).Select(each => $"{each.Split('=')[0]}=");
+            return Score(ref file, id, words[2], [.. emptyScores]);
+        }
+
         var name = string.Join(' ', words.Where(each => !each.Contains('=')));
         var items = file.ItemsOf(Constraints);
         YamlNode[] left = [.. items.Where(each => each is not YamlMapping constraint || Name(constraint) != name)];
@@ -74,15 +81,22 @@ internal static class ConstraintTree
         {
             if (item is not YamlMapping constraint) continue;
             var subjects = SubjectsOf(constraint);
-            if (!subjects.Any(each => gone.Contains(each[^1]) || IsChoiceOf(each, gone))) left.Add(item);
+            if (!subjects.Any(each => NamesAny(each, gone)))
+            {
+                left.Add(item);
+            }
             else if (subjects is [[_, "or", ..] any, var then] && !gone.Contains(then[^1]))
             {
+                // "a or b then c" keeps the alternatives that remain.
                 var rest = string.Join(" or ", any.Except(["or", "start", .. gone]));
                 if (rest == "") continue;
                 left.Add(constraint.Put("order", MappingBuilder.Word($"{rest} then {string.Join(' ', then)}")));
             }
-            else if (subjects.Where(each => !gone.Contains(each[^1])).ToList() is { Count: > 1 } others)
+            else
             {
+                // "a then b then c" stays as a shorter chain if at least two resources remain.
+                var others = subjects.Where(each => !gone.Contains(each[^1])).ToList();
+                if (others.Count < 2) continue;
                 var chain = string.Join(" then ", others.Select(each => string.Join(' ', each)));
                 left.Add(constraint.Put("order", MappingBuilder.Word(chain)));
             }
@@ -104,25 +118,37 @@ internal static class ConstraintTree
         YamlMapping Rename(YamlMapping constraint)
         {
             var words = Name(constraint).Split(' ');
-            for (var i = 1; i < words.Length && words[i] is not ("if" or "on" or "needs"); i++)
-                if (words.ElementAtOrDefault(i + 1) is null or "with" or "then" or "or" or "if" or "on" or "needs")
-                    words[i] = ids.GetValueOrDefault(words[i], words[i]);
+            for (var i = 1; i < words.Length && !EndsSubjects(words[i]); i++)
+            {
+                // An id is the last word before a keyword or the end. An earlier word is a role or an action.
+                var next = words.ElementAtOrDefault(i + 1);
+                var isResourceId = (next is null or "with" or "then" or "or") || EndsSubjects(next);
+                if (isResourceId) words[i] = ids.GetValueOrDefault(words[i], words[i]);
+            }
+
             return string.Join(' ', words) == Name(constraint)
                 ? constraint
                 : constraint.Put(words[0], MappingBuilder.Word(string.Join(' ', words[1..])));
         }
     }
 
-    private static bool IsChoiceOf(string[] subject, string[] gone) =>
-        subject.Contains("or") && subject.Any(gone.Contains);
+    /// <summary>Returns whether a subject is one of these ids, or has one among its alternatives (a or b).</summary>
+    private static bool NamesAny(string[] subject, string[] ids) =>
+        ids.Contains(subject[^1]) || (subject.Contains("or") && subject.Any(ids.Contains));
 
-    /// <summary>The resources that a constraint names, each with its role or action before it.</summary>
+    /// <summary>Returns whether a word is followed by a rule, a node or a ticket, and by no more resources.</summary>
+    private static bool EndsSubjects(string? word) => word is "if" or "on" or "needs";
+
+    /// <summary>
+    /// Splits a constraint into its subjects. A subject is the words that name one resource, such as <c>promoted db</c>:
+    /// an optional role or action, and then the id.
+    /// </summary>
     private static List<string[]> SubjectsOf(YamlMapping constraint)
     {
         var subjects = new List<List<string>> { new() };
         foreach (var word in Name(constraint).Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1))
         {
-            if (word is "if" or "on" or "needs") break;
+            if (EndsSubjects(word)) break;
             if (word is "with" or "then") subjects.Add([]);
             else subjects[^1].Add(word);
         }
@@ -159,10 +185,14 @@ internal static class ConstraintTree
         return null;
     }
 
+    /// <summary>Maps the verb <c>prefers</c> or <c>avoids</c> to the key <c>prefer</c> or <c>avoid</c>.</summary>
     private static string KeyOf(string verb) => verb[..^1];
 
     private static bool IsKind(YamlEntry entry) => Kinds.Contains(entry.Key.Value);
 
+    /// <summary>
+    /// Returns the text that identifies a constraint: its kind and sentence, without options and with single spaces.
+    /// </summary>
     public static string Name(YamlMapping constraint) =>
         constraint.Entries.FirstOrDefault(IsKind) is { Key: var kind, Value: YamlScalar text }
             ? $"{kind.Value} {string.Join(' ', text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries))}"

@@ -36,23 +36,32 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         var delay = default(string);
         foreach (var word in Words)
         {
-            if (word == "meta") isMeta = true;
-            else if (word == "op") return EditFault.Misread("the nodes monitor a device by themselves; omit 'op ...'");
-            else if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
+            if (word == "meta")
+            {
+                isMeta = true;
+                continue;
+            }
+
+            if (word == "op") return EditFault.Misread("the nodes monitor a device by themselves; omit 'op ...'");
+            if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
                 return EditFault.Misread($"'{word}' is no setting; write NAME=VALUE");
-            else if (name == "pcmk_delay_base") delay = value;
-            else if ((isMeta ? name : KeyOf(name)) is not { } key) device = device.Put("params", name, value);
+            var key = isMeta ? name : KeyOf(name);
+            // The delay is applied after the loop, because it depends on the final targets.
+            if (name == "pcmk_delay_base") delay = value;
+            else if (key is null) device = device.Put("params", name, value);
             else if (Keys.Contains(key)) device = device.Put(key, ValueOf(key, value));
             else return EditFault.Misread($"a device has no '{key}'.{Suggestion.Hint(key, Keys, "settings")}");
         }
 
         var nodes = DeviceTree.NodesOf(file);
         device = MappedTargets.AfterUpdate(previous, device, nodes);
-        if (delay is not null && PutDelay(ref device, delay, nodes) is { } wrong) return EditFault.Misread(wrong);
+        var wrong = delay is null ? null : PutDelay(ref device, delay, nodes);
+        if (wrong is not null) return EditFault.Misread(wrong);
         file = DeviceTree.Replace(file, previous, [device]);
         return null;
     }
 
+    /// <summary>Maps a name of <c>pcs</c> to the device's key. Returns null for a parameter of the agent.</summary>
     private static string? KeyOf(string name) => name switch
     {
         "pcmk_host_list" or "targets" => "targets",
@@ -72,8 +81,12 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         _ => MappingBuilder.Word(value),
     };
 
-    private static YamlMapping Delays(IEnumerable<(string Node, string Time)> delays) => delays
-        .Aggregate(new MappingBuilder(), (all, each) => all.Add(each.Node, ResourceWords.WithUnit(each.Time))).Mapping;
+    private static YamlMapping Delays(IEnumerable<(string Node, string Time)> delays)
+    {
+        var builder = new MappingBuilder();
+        foreach (var (node, time) in delays) builder.Add(node, ResourceWords.WithUnit(time));
+        return builder.Mapping;
+    }
 
     /// <summary>
     /// Stores <c>pcmk_delay_base</c> as <c>target-delay</c>, which names the node whose fencing is delayed, as
@@ -81,15 +94,29 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     /// </summary>
     private static string? PutDelay(ref YamlMapping device, string value, string[] nodes)
     {
+        // The value is either one time for all targets, or NODE:TIME pairs in the syntax of a host map. In the second
+        // case, the field 'Plug' of each pair holds the time.
         var delays = value.Contains(':')
             ? HostMap.Read(value)
             : [.. DeviceTree.TargetsOf(device).Select(node => (node, value))];
-        if (IsZero(value)) device = device.Put("delay", null).Put("target-delay", null);
-        else if (delays.Where(each => !IsZero(each.Plug)).ToList() is [var (name, time)]
-            && NodeName.AsIn(nodes, name) is var target && nodes.Contains(target))
-            device = device.Put("delay", null).Put("target-delay", Delays([(target, time)]));
-        else return $"pcmk_delay_base lets one node win a fence race; name it, as in pcmk_delay_base={nodes[0]}:5s";
-        return null;
+        if (IsZero(value))
+        {
+            device = device.Put("delay", null).Put("target-delay", null);
+            return null;
+        }
+
+        var nonZeroDelays = delays.Where(each => !IsZero(each.Plug)).ToList();
+        if (nonZeroDelays is [var (name, time)])
+        {
+            var target = NodeName.AsIn(nodes, name);
+            if (nodes.Contains(target))
+            {
+                device = device.Put("delay", null).Put("target-delay", Delays([(target, time)]));
+                return null;
+            }
+        }
+
+        return $"pcmk_delay_base lets one node win a fence race; name it, as in pcmk_delay_base={nodes[0]}:5s";
 
         static bool IsZero(string time) => time is "" or "0" or "0s";
     }
@@ -137,6 +164,7 @@ internal static class DeviceTree
         return new(EditFaultKind.Unknown, $"there is no fence device '{id}'.{Suggestion.Hint(id, known, "devices")}");
     }
 
+    /// <summary>Returns the file with a device replaced by others. An empty array removes the device.</summary>
     public static YamlMapping Replace(YamlMapping file, YamlMapping device, YamlNode[] by) =>
         file.PutItems(Key, [.. file.ItemsOf(Key).SelectMany(each => ReferenceEquals(each, device) ? by : [each])]);
 }

@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Why an edit of a cluster file failed, and how to fix it.</summary>
 public sealed record EditFault(EditFaultKind Kind, string Text)
 {
+    /// <summary>Wraps the message about an invalid edit. Returns null if there is no message.</summary>
     internal static EditFault? Misread(string? text) =>
         text is null ? null : new EditFault(EditFaultKind.Misread, text);
 }

@@ -11,13 +11,16 @@ public abstract record FileEdit
     public string? Change(string text, out EditFault? fault)
     {
         var source = new SourceText(fileName: "", text);
-        fault = EditFault.Misread("this is no cluster file");
-        if (YamlTree.Read(source, new Diagnostics(source)) is not YamlMapping file) return null;
+        if (YamlTree.Read(source, new Diagnostics(source)) is not YamlMapping file)
+        {
+            fault = EditFault.Misread("this is no cluster file");
+            return null;
+        }
+
         var changed = file;
         fault = Change(ref changed);
-        return fault is not null
-            ? null
-            : ReferenceEquals(changed, file) ? text : FormatPreservingWriter.Write(text, file, changed);
+        if (fault is not null) return null;
+        return ReferenceEquals(changed, file) ? text : FormatPreservingWriter.Write(text, file, changed);
     }
 
     /// <summary>Notes for the administrator about the last change, such as that a timeout is shared.</summary>

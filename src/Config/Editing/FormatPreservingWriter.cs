@@ -24,12 +24,15 @@ internal sealed class FormatPreservingWriter
         var source = new SourceText(fileName: "", written);
         var diagnostics = new Diagnostics(source);
         // Some layouts cannot be edited line by line. Then rewrite the whole file: content matters more than format.
-        return YamlTree.Read(source, diagnostics)?.ContentEquals(changed) == true && !diagnostics.HasErrors
-            ? written
-            : YamlWriter.Write(changed);
+        var readBack = YamlTree.Read(source, diagnostics);
+        var isCorrect = readBack?.ContentEquals(changed) == true && !diagnostics.HasErrors;
+        return isCorrect ? written : YamlWriter.Write(changed);
     }
 
-    /// <summary>Writes a mapping or list whose original lines begin at <paramref name="start"/>.</summary>
+    /// <summary>
+    /// Writes a mapping or list whose original lines run from <paramref name="start"/> to just before
+    /// <paramref name="end"/>. These indices count from 0, whereas the lines of a <see cref="Place"/> count from 1.
+    /// </summary>
     private void WriteParts(YamlNode old, YamlNode changed, int start, int end)
     {
         var parts = PartsOf(old);
@@ -49,8 +52,9 @@ internal sealed class FormatPreservingWriter
             else WritePart(old, parts[index], part, starts[index], next);
         }
 
-        if (_written.FindIndex(begin, line => line.TrimStart() is [not '#', ..]) is >= 0 and var first)
-            _written[first] = dash + _written[first][dash.Length..];
+        // Put the removed dash back, on the first line that is neither blank nor a comment.
+        var firstContentLine = _written.FindIndex(begin, line => line.TrimStart() is [not '#', ..]);
+        if (firstContentLine >= 0) _written[firstContentLine] = dash + _written[firstContentLine][dash.Length..];
         Copy(last, end);
     }
 
@@ -67,6 +71,7 @@ internal sealed class FormatPreservingWriter
         return before;
     }
 
+    /// <summary>Copies an unchanged part, edits a block mapping or list in place, and rewrites any other.</summary>
     private void WritePart(YamlNode container, Part old, Part part, int start, int end)
     {
         if (old.Value.ContentEquals(part.Value))
@@ -75,12 +80,18 @@ internal sealed class FormatPreservingWriter
             return;
         }
 
-        var (before, after) = (old.Value, part.Value) is (YamlAnchored one, YamlAnchored other)
-            ? (one.Value, other.Value)
-            : (old.Value, part.Value);
-        var isKept = before is { IsFlow: false, Alias: null } && IsInOrder(PartsOf(before), start) && (before, after) is
-            (YamlMapping { Entries.Count: > 0 }, YamlMapping) or (YamlSequence { Items.Count: > 0 }, YamlSequence);
-        if (isKept)
+        var before = old.Value;
+        var after = part.Value;
+        if (before is YamlAnchored oldAnchored && after is YamlAnchored newAnchored)
+        {
+            before = oldAnchored.Value;
+            after = newAnchored.Value;
+        }
+
+        var hasLinePerPart = before is { IsFlow: false, Alias: null } && IsInOrder(PartsOf(before), start);
+        var staysMapping = before is YamlMapping { Entries.Count: > 0 } && after is YamlMapping;
+        var staysList = before is YamlSequence { Items.Count: > 0 } && after is YamlSequence;
+        if (hasLinePerPart && (staysMapping || staysList))
         {
             WriteParts(before, after, start, end);
             return;
@@ -96,6 +107,7 @@ internal sealed class FormatPreservingWriter
         YamlNode alone = container is YamlMapping
             ? new YamlMapping(Place: default, [new YamlEntry(part.Key ?? MappingBuilder.Word(""), part.Value)])
             : new YamlSequence(Place: default, [part.Value]);
+        // Write the part below a dummy key. Then drop that key's line, and the two spaces by which it indents the part.
         const string outer = "x";
         var text = YamlWriter.Write(new MappingBuilder().Add(outer, alone).Mapping);
         foreach (var line in text.TrimEnd('\n').Split('\n').Skip(1))
@@ -120,6 +132,7 @@ internal sealed class FormatPreservingWriter
         return line;
     }
 
+    /// <summary>Returns the indentation for a new part of a container, given a line where a part starts.</summary>
     private int IndentOf(int line, YamlNode container)
     {
         while (IsComment(line)) line++;
@@ -134,8 +147,17 @@ internal sealed class FormatPreservingWriter
     /// Returns whether the parts appear on ascending lines. They do not for a YAML merge that could not be folded,
     /// whose entries come from other lines.
     /// </summary>
-    private static bool IsInOrder(List<Part> parts, int start) =>
-        parts.Index().All(each => each.Item.Place.Line > (each.Index == 0 ? start : parts[each.Index - 1].Place.Line));
+    private static bool IsInOrder(List<Part> parts, int start)
+    {
+        var previousLine = start;
+        foreach (var part in parts)
+        {
+            if (part.Place.Line <= previousLine) return false;
+            previousLine = part.Place.Line;
+        }
+
+        return true;
+    }
 
     /// <summary>An entry of a mapping, or an item of a list.</summary>
     /// <param name="Key">Null for an item.</param>

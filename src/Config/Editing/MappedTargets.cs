@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class MappedTargets
 {
+    /// <summary>Returns an updated device with its targets derived again, if the update changed its map.</summary>
     /// <param name="nodes">The names of the cluster's nodes.</param>
     public static YamlMapping AfterUpdate(YamlMapping previous, YamlMapping device, string[] nodes)
     {
@@ -21,15 +22,23 @@ internal static class MappedTargets
         return device.Put("targets", MappingBuilder.Words(known.Length > 0 ? known : mapped));
     }
 
+    /// <summary>Returns the device with a new node among its targets, if the map defines them and names it.</summary>
     /// <param name="nodes">The names of the cluster's nodes before the addition.</param>
-    public static YamlMapping WithNode(YamlMapping device, string[] nodes, string added) =>
-        FollowsMap(device, nodes) && MappedBy(device).Any(name => NodeName.Same(name, added))
-            ? device.Put("targets", MappingBuilder.Words([.. DeviceTree.TargetsOf(device), added]))
-            : device;
+    public static YamlMapping WithNode(YamlMapping device, string[] nodes, string added)
+    {
+        var becomesTarget = FollowsMap(device, nodes) && MappedBy(device).Any(name => NodeName.Same(name, added));
+        if (!becomesTarget) return device;
+        return device.Put("targets", MappingBuilder.Words([.. DeviceTree.TargetsOf(device), added]));
+    }
 
-    private static bool FollowsMap(YamlMapping device, string[] nodes) =>
-        DeviceTree.TargetsOf(device) is [_, ..] targets && targets.ToHashSet(StringComparer.OrdinalIgnoreCase)
-            .SetEquals(MappedBy(device).Intersect(nodes, StringComparer.OrdinalIgnoreCase));
+    /// <summary>Returns whether the targets are exactly those nodes of the cluster that the map names.</summary>
+    private static bool FollowsMap(YamlMapping device, string[] nodes)
+    {
+        var targets = DeviceTree.TargetsOf(device);
+        if (targets.Length == 0) return false;
+        var mappedNodes = MappedBy(device).Intersect(nodes, StringComparer.OrdinalIgnoreCase);
+        return targets.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(mappedNodes);
+    }
 
     private static string[] MappedBy(YamlMapping device) => [.. DeviceTree.HostMapOf(device).Select(each => each.Node)];
 }

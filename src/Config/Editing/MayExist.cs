@@ -13,21 +13,33 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
 
     internal override EditFault? Change(ref YamlMapping file)
     {
-        // A resource that an earlier release has created with the same command has the default timeouts.
+        // An earlier release created resources with the default timeouts, and not with those that the agent advises.
+        // Such a resource counts as the same too.
         if (Creation is IResourceCreation { CreatedId: { } id, WithoutAdvice: { } plain }
-            && ResourceTree.Find(file, id) is not null && new MayExist(plain).Change(ref file) is null) return null;
+            && ResourceTree.Find(file, id) is not null)
+        {
+            var faultWithoutAdvice = new MayExist(plain).Change(ref file);
+            if (faultWithoutAdvice is null) return null;
+        }
+
         var fault = Creation.Change(ref file);
-        if (fault?.Kind != EditFaultKind.Exists || SettingsOf(Recreate(file)) is not { } differing) return fault;
+        if (fault?.Kind != EditFaultKind.Exists) return fault;
+
+        // The object exists. Compare the file's settings with those that it would have if the object were created anew.
+        if (SettingsOf(Recreate(file)) is not { } differing) return fault;
         differing.SymmetricExceptWith(SettingsOf(file) ?? []);
         var paths = string.Join(", ", differing.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
         return paths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {paths}" };
     }
 
-    private static HashSet<Setting>? SettingsOf(YamlMapping? file) =>
-        file is not null
-            && ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), fileName: "").Value is { } read
-            ? [.. SettingList.Of(read.Cluster).All]
-            : null;
+    /// <summary>Returns the settings of a cluster file, or null if there is no file or it has errors.</summary>
+    private static HashSet<Setting>? SettingsOf(YamlMapping? file)
+    {
+        if (file is null) return null;
+        var bytes = Encoding.UTF8.GetBytes(YamlWriter.Write(file));
+        if (ClusterFileReader.Read(bytes, fileName: "").Value is not { } read) return null;
+        return [.. SettingList.Of(read.Cluster).All];
+    }
 
     /// <summary>
     /// Returns the file with the existing object replaced by the one that the edit would create, or null if that is not
@@ -43,24 +55,34 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         _ => null,
     };
 
-    private YamlMapping? Recreate(YamlMapping file, string list, Func<YamlMapping, string> nameOf) =>
-        CreateIn(file.Put(list, null))?.ItemsOf(list) is [YamlMapping made]
-            ? file.PutItems(
-                list,
-                [.. file.ItemsOf(list).OfType<YamlMapping>().Select(it => nameOf(it) == nameOf(made) ? made : it)])
-            : null;
+    /// <summary>Recreates an item of the list under the key <paramref name="list"/>.</summary>
+    private YamlMapping? Recreate(YamlMapping file, string list, Func<YamlMapping, string> nameOf)
+    {
+        // Apply the edit to a file without the list, so that the new item is the only one.
+        var scratchFile = CreateIn(file.Put(list, null));
+        if (scratchFile?.ItemsOf(list) is not [YamlMapping made]) return null;
+        var items = file.ItemsOf(list).OfType<YamlMapping>().Select(it => nameOf(it) == nameOf(made) ? made : it);
+        return file.PutItems(list, [.. items]);
+    }
 
     /// <summary>
     /// Recreates a resource but keeps its <c>prefer</c> and <c>avoid</c>, because those come from other commands, as
     /// location constraints.
     /// </summary>
-    private YamlMapping? Recreate(YamlMapping file, string id) =>
-        CreateIn(ResourceTree.Replace(file, id, _ => null) ?? file) is { } alone
-        && ResourceTree.Find(alone, id) is { } made
-        && ResourceTree.GroupOf(alone, id) == ResourceTree.GroupOf(file, id)
-            ? ResourceTree.Replace(
-                file, id, old => made.Put("prefer", old.Find("prefer")).Put("avoid", old.Find("avoid")))
-            : null;
+    private YamlMapping? Recreate(YamlMapping file, string id)
+    {
+        var withoutResource = ResourceTree.Replace(file, id, _ => null) ?? file;
+        if (CreateIn(withoutResource) is not { } scratchFile) return null;
+        if (ResourceTree.Find(scratchFile, id) is not { } made) return null;
+        if (ResourceTree.GroupOf(scratchFile, id) != ResourceTree.GroupOf(file, id)) return null;
+        return ResourceTree.Replace(
+            file, id, old => made.Put("prefer", old.Find("prefer")).Put("avoid", old.Find("avoid")));
+    }
 
-    private YamlMapping? CreateIn(YamlMapping file) => Creation.Change(ref file) is null ? file : null;
+    /// <summary>Returns the file with the creating edit applied, or null if the edit fails.</summary>
+    private YamlMapping? CreateIn(YamlMapping file)
+    {
+        var fault = Creation.Change(ref file);
+        return fault is null ? file : null;
+    }
 }

@@ -5,7 +5,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Makes the edits that a running node asks for.</summary>
+/// <summary>
+/// Edits the text of a cluster file at the request of a running node: adds or removes a node, sets the key files, or
+/// preserves the modes that commands have set.
+/// </summary>
 internal static class NodeEdits
 {
     public static FileEdited Answer(EditFile call)

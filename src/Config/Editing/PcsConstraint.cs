@@ -12,10 +12,12 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
         string[] words = [.. Words.Select(word => Translate(word, ids))];
         if (words is ["remove" or "delete", .. var named]) return Remove(ref file, named);
         if (words is ["add", .. var rest]) words = rest;
+        // Resource sets and rules in the syntax of pcs are not supported.
         if (words is [] or ["set", ..] or [_, "rule", ..])
             return EditFault.Misread(
                 "write 'colocation add A with B', 'order A then B', 'location A prefers NODE' or "
                 + "'location A if CONDITION'");
+        // pcs writes the score of a colocation as a bare word.
         if (Kind == "colocation") words = [.. words.Select(word => Score.Parse(word) is null ? word : $"score={word}")];
         if (Kind == "location" && words is [var id, "prefers" or "avoids", .. var nodes])
             RemoveOpposite(ref file, id, words[1] == "prefers" ? "avoids" : "prefers", nodes);
@@ -23,13 +25,17 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     }
 
     /// <summary>
-    /// A score replaces the earlier one for its node. A ban that stayed would outweigh any preference.
+    /// Removes the nodes from the opposite list, because a new score replaces the earlier one for its node. A ban that
+    /// stayed would outweigh any preference.
     /// </summary>
     private static void RemoveOpposite(ref YamlMapping file, string id, string verb, string[] nodes)
     {
         foreach (var node in nodes) _ = ConstraintTree.Remove(ref file, ["location", id, verb, node]);
     }
 
+    /// <summary>
+    /// Translates a word of pcs: a role gets its name in Ocf, and a clone's name such as <c>db-clone</c> becomes its id.
+    /// </summary>
     private string Translate(string word, string[] ids) => word.ToLowerInvariant() switch
     {
         _ when ids.Contains(word) => word,
@@ -46,13 +52,18 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     {
         if (words.Length == 0) return EditFault.Misread("name the resources of the constraint");
         if (ConstraintTree.Remove(ref file, [Kind, .. words]) is not { } fault) return null;
-        var fitting = ConstraintTree.Describe(file)
-            .Where(each => each.Split(' ') is var has && has[0] == Kind && !words.Except(has).Any()).ToList();
+        var fitting = ConstraintTree.Describe(file).Where(Matches).ToList();
         return fitting switch
         {
             [] => fault,
             [var only] => ConstraintTree.Remove(ref file, only.Split(' ')),
             _ => EditFault.Misread($"several constraints fit; write out one of them: {string.Join("; ", fitting)}"),
         };
+
+        bool Matches(string description)
+        {
+            var descriptionWords = description.Split(' ');
+            return descriptionWords[0] == Kind && !words.Except(descriptionWords).Any();
+        }
     }
 }

@@ -17,14 +17,18 @@ internal sealed record UpdateQuorum(IReadOnlyList<string> Words) : FileEdit
         {
             if (word.Split('=', 2) is not [var name, var text] || name.Split('.').Contains(""))
                 return EditFault.Misread($"'{word}' is no option; write NAME=VALUE, such as auto-tie-breaker=true");
-            var value = text == "" ? null
-                : QuorumWriter.OneOrMore(name is "auto-tie-breaker-node" or "disk.device" ? text.Split(',') : [text]);
+            var isList = name is "auto-tie-breaker-node" or "disk.device";
+            var value = text == "" ? null : QuorumWriter.OneOrMore(isList ? text.Split(',') : [text]);
             file = Put(file, ["quorum", .. name.Split('.', MaxDepth)], value);
         }
 
         return null;
     }
 
+    /// <summary>
+    /// Sets the value at a path of keys, or removes it if it is null. Mappings on the path are created as needed, and
+    /// removed once they are empty.
+    /// </summary>
     private static YamlMapping Put(YamlMapping mapping, string[] path, YamlNode? value)
     {
         if (path is [var key]) return mapping.Put(key, value);
@@ -40,12 +44,15 @@ internal sealed record UpdateQuorum(IReadOnlyList<string> Words) : FileEdit
 /// <param name="Words">Its options, each NAME=VALUE.</param>
 internal sealed record AddWitness(string Key, IReadOnlyList<string> Words) : FileEdit
 {
-    internal override EditFault? Change(ref YamlMapping file) =>
-        (file.Find("quorum") as YamlMapping)?.Find(Key) is null
-            ? new UpdateQuorum([.. Words.Select(word => $"{Key}.{word}"), "two-node="]).Change(ref file)
-            : new EditFault(
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        if ((file.Find("quorum") as YamlMapping)?.Find(Key) is not null)
+            return new EditFault(
                 EditFaultKind.Exists,
                 $"there is a quorum {Key} already; change it by 'ocf quorum update {Key}.NAME=VALUE'");
+        var witnessOptions = Words.Select(word => $"{Key}.{word}");
+        return new UpdateQuorum([.. witnessOptions, "two-node="]).Change(ref file);
+    }
 }
 
 /// <summary>
@@ -58,8 +65,8 @@ internal sealed record RemoveWitness(string Key) : FileEdit
         if ((file.Find("quorum") as YamlMapping)?.Find(Key) is null)
             return new EditFault(EditFaultKind.Unknown, $"there is no quorum {Key}; see 'ocf quorum'");
         file = file.Put("quorum", Key, "");
-        if (TwoNodeOption.Fits(file) && (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false)
-            file = file.Put("quorum", "two-node", "true");
+        var hasFencing = (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
+        if (TwoNodeOption.Fits(file) && hasFencing) file = file.Put("quorum", "two-node", "true");
         return null;
     }
 }
@@ -67,16 +74,25 @@ internal sealed record RemoveWitness(string Key) : FileEdit
 /// <summary>Decides whether a command may set <c>two-node</c> automatically.</summary>
 internal static class TwoNodeOption
 {
+    /// <summary>
+    /// Returns whether the cluster has exactly two members, each with one vote and no zone, and has neither another way
+    /// to keep a quorum nor a watchdog device.
+    /// </summary>
     public static bool Fits(YamlMapping file)
     {
-        var members = ((file.Find("nodes") as YamlMapping)?.Entries ?? []).Select(each => each.Value)
-            .OfType<YamlMapping>().Where(each => each.FlagOf("remote") != true).ToList();
-        var hasRules = file.Find("quorum") is YamlMapping quorum
-            && ((quorum.Find("device") ?? quorum.Find("disk")) is not null
-                || quorum.FlagOf("auto-tie-breaker") == true || quorum.FlagOf("last-man-standing") == true);
-        return !hasRules && members.Count == 2
-            && members.All(each => each.TextOf("votes") is "" or "1" && each.TextOf("zone") == "")
-            && file.ItemsOf(DeviceTree.Key).OfType<YamlMapping>()
-                .All(each => each.TextOf("agent") != FencingDevice.WatchdogAgent);
+        var nodeEntries = (file.Find("nodes") as YamlMapping)?.Entries ?? [];
+        var members = nodeEntries.Select(each => each.Value).OfType<YamlMapping>()
+            .Where(each => each.FlagOf("remote") != true).ToList();
+        if (file.Find("quorum") is YamlMapping quorum)
+        {
+            var hasWitness = (quorum.Find("device") ?? quorum.Find("disk")) is not null;
+            var hasOtherRule = quorum.FlagOf("auto-tie-breaker") == true || quorum.FlagOf("last-man-standing") == true;
+            if (hasWitness || hasOtherRule) return false;
+        }
+
+        var isEqualPair = members.Count == 2
+            && members.All(each => each.TextOf("votes") is "" or "1" && each.TextOf("zone") == "");
+        var devices = file.ItemsOf(DeviceTree.Key).OfType<YamlMapping>();
+        return isEqualPair && devices.All(each => each.TextOf("agent") != FencingDevice.WatchdogAgent);
     }
 }

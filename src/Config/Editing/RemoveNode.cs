@@ -14,36 +14,51 @@ internal sealed record RemoveNode(string Name) : FileEdit
         if (file.Find("nodes") is not YamlMapping nodes || nodes.KeyOfNode(Name) is not { } key)
             return new EditFault(EditFaultKind.Unknown, $"there is no node '{Name}'; see 'ocf status'");
         var isMember = (nodes.Find(key) as YamlMapping)?.FlagOf("remote") != true;
+        // A node without a 'number' is numbered by its position. Write the numbers down before the positions shift.
         foreach (var (position, later) in nodes.Entries.Index().SkipWhile(each => each.Item.Key.Value != key))
             if ((later.Value as YamlMapping)?.Find("number") is null)
                 nodes = nodes.Put(later.Key.Value, "number", $"{position}");
-        file = WithoutKey(file.Put("nodes", nodes.Put(key, null)), "fencing-topology");
-        file = Map(Map(file, "resources", WithoutScores), "templates", WithoutScores);
+        file = file.Put("nodes", nodes.Put(key, null));
+
+        file = WithoutKey(file, "fencing-topology");
+        file = Map(file, "resources", WithoutScores);
+        file = Map(file, "templates", WithoutScores);
         var remaining = DeviceTree.NodesOf(file);
         file = Map(file, DeviceTree.Key, device => WithoutLead(device, remaining));
-        file = Map(Map(file, DeviceTree.Key, WithoutTarget), "constraints", each => IsAboutNode(each) ? null : each);
+        file = Map(file, DeviceTree.Key, WithoutTarget);
+        file = Map(file, "constraints", each => IsAboutNode(each) ? null : each);
+
         var isPair = TwoNodeOption.Fits(file)
             && (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
         if (isMember) file = file.Put("quorum", "two-node", isPair ? "true" : "");
         return null;
     }
 
+    /// <summary>Returns the mapping with each item changed in the list under a key.</summary>
     /// <param name="change">Returns the changed item, or null to remove it.</param>
     private static YamlMapping Map(YamlMapping mapping, string list, Func<YamlMapping, YamlMapping?> change) =>
         mapping.ItemsOf(list) is [_, ..] items
             ? mapping.PutItems(list, [.. items.OfType<YamlMapping>().Select(change).OfType<YamlNode>()])
             : mapping;
 
+    /// <summary>Returns whether a constraint is <c>location ... on NODE</c> for this node, without a rule.</summary>
     private bool IsAboutNode(YamlMapping constraint) =>
         ConstraintTree.Name(constraint).Split(' ') is ["location", .. var subject, "on", var node]
         && !subject.Contains("if") && NodeName.Same(node, Name);
 
+    /// <summary>Removes this node's entry from a nested mapping whose keys are names of nodes.</summary>
     private YamlMapping WithoutKey(YamlMapping mapping, string byNode) =>
         (mapping.Find(byNode) as YamlMapping)?.KeyOfNode(Name) is { } key ? mapping.Put(byNode, key, "") : mapping;
 
-    private YamlMapping WithoutScores(YamlMapping resource) =>
-        Map(WithoutKey(WithoutKey(resource, "prefer"), "avoid"), "group", WithoutScores);
+    /// <summary>Removes this node's scores from a resource, and from the members if it is a group.</summary>
+    private YamlMapping WithoutScores(YamlMapping resource)
+    {
+        resource = WithoutKey(resource, "prefer");
+        resource = WithoutKey(resource, "avoid");
+        return Map(resource, "group", WithoutScores);
+    }
 
+    /// <summary>Removes this node from a fence device. Returns null if it was the only target.</summary>
     private YamlMapping? WithoutTarget(YamlMapping device)
     {
         var targets = device.Find("targets") is YamlScalar only ? [only] : device.ItemsOf("targets");
@@ -51,7 +66,9 @@ internal sealed record RemoveNode(string Name) : FileEdit
         // Remove the device, because without a list of targets it would claim to fence all nodes.
         if (others.Length == 0 && targets.Count > 0) return null;
         if (others.Length < targets.Count) device = device.PutItems("targets", others);
-        return WithoutPlug(WithoutKey(WithoutKey(device, "delay"), "target-delay"));
+        device = WithoutKey(device, "delay");
+        device = WithoutKey(device, "target-delay");
+        return WithoutPlug(device);
     }
 
     /// <summary>

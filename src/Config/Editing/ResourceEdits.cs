@@ -40,7 +40,8 @@ public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : Fi
         var changed = ResourceTree.Replace(file, Id, resource =>
         {
             var words = new ResourceWords(resource);
-            wrong = words.Apply(Words) ?? (words.Group == "" ? null : "a resource cannot go to another group");
+            wrong = words.Apply(Words);
+            if (wrong is null && words.Group != "") wrong = "a resource cannot go to another group";
             return words.Resource;
         });
         if (changed is null) return ResourceTree.Unknown(file, Id);
@@ -61,7 +62,7 @@ public sealed record DeleteResource(string Id) : FileEdit
     }
 
     /// <summary>
-    /// A changed file without the constraints and tag entries about resources that only the former has.
+    /// Returns the changed file without the constraints and tag entries that name resources which the change deleted.
     /// </summary>
     internal static YamlMapping WithoutReferences(YamlMapping changed, YamlMapping previous)
     {
@@ -97,19 +98,29 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
         if (ids.Contains(NewId)) return new EditFault(EditFaultKind.Exists, $"there is a resource '{NewId}' already");
         if (Names.CheckReferable(NewId, "resource's id") is { } wrong) return EditFault.Misread(wrong);
 
-        // The instances of a globally unique clone or a bundle are named after it.
-        var renamed = Enumerable.Range(0, UniqueClone.MostInstances)
-            .SelectMany(number => new[] { $"-{number}", $"-ip-{number}" }).Where(ending => !ids.Contains(Id + ending))
-            .Append("").ToDictionary(ending => Id + ending, ending => NewId + ending);
+        // The instances of a globally unique clone or a bundle are named after it, so references to them change too,
+        // unless another resource has that id. The empty suffix stands for the resource itself.
+        var instanceSuffixes = Enumerable.Range(0, UniqueClone.MostInstances)
+            .SelectMany(number => new[] { $"-{number}", $"-ip-{number}" })
+            .Where(ending => !ids.Contains(Id + ending));
+        var renamed = instanceSuffixes.Append("").ToDictionary(ending => Id + ending, ending => NewId + ending);
         file = ConstraintTree.Renamed(changed, renamed);
         if (file.Find("tags") is YamlMapping tags)
-            file = file.With("tags", tags.Entries.Aggregate(tags, (all, tag) => InList(all, tag.Key.Value)));
+        {
+            var renamedTags = tags;
+            foreach (var tag in tags.Entries) renamedTags = InList(renamedTags, tag.Key.Value);
+            file = file.With("tags", renamedTags);
+        }
+
         if (file.ItemsOf("fencing") is [_, ..] devices)
-            file = file.PutItems(
-                "fencing",
-                [.. devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each)]);
+        {
+            var renamedDevices = devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each);
+            file = file.PutItems("fencing", [.. renamedDevices]);
+        }
+
         return null;
 
+        // Returns the same mapping if no item changes, so that its formatting is preserved.
         YamlMapping InList(YamlMapping mapping, string key) =>
             mapping.Find(key) is YamlSequence list && list.Items.Any(item => !ReferenceEquals(Of(item), item))
                 ? mapping.With(key, list with { Items = [.. list.Items.Select(Of)] })

@@ -1,11 +1,13 @@
 namespace Ocf.Scenarios;
 
-/// <summary>One resource or group of a cluster file, as a YAML document of its own.</summary>
+/// <summary>
+/// Formats one resource or group of a cluster file as a YAML document of its own, for an administrator to read or edit.
+/// </summary>
 internal static class ResourceText
 {
     /// <summary>
-    /// Returns the resource as YAML, followed by its group and constraints as comments. Returns null with the reason in
-    /// <c>fault</c>.
+    /// Returns the resource as YAML, followed by its group and constraints as comments. If the id is unknown, returns
+    /// null with the reason in <c>fault</c>.
     /// </summary>
     /// <param name="id">The resource's id, or null for the list of all resources.</param>
     public static string? Of(string text, string? id, out EditFault? fault)
@@ -13,9 +15,11 @@ internal static class ResourceText
         fault = null;
         var file = ClusterList.Read(text) ?? new YamlMapping(Place: default, Entries: []);
         if (id is null)
-            return YamlWriter.Write(
-                new YamlMapping(Place: default, Entries: []).Put(
-                    "resources", new YamlSequence(Place: default, file.ItemsOf("resources"))));
+        {
+            var allResources = new YamlSequence(Place: default, file.ItemsOf("resources"));
+            return YamlWriter.Write(new YamlMapping(Place: default, Entries: []).Put("resources", allResources));
+        }
+
         id = ResourceTree.CloneNamed(file, id) ?? id;
         if (ResourceTree.Find(file, id) is not { } resource)
         {
@@ -24,12 +28,14 @@ internal static class ResourceText
         }
 
         var group = ResourceTree.GroupOf(file, id);
+        // A constraint affects the resource if it names it, its group, its template, a member, or a tag of any of them.
         string[] ids = [id, group ?? id, resource.TextOf("template"), .. ResourceTree.MembersOf(resource)];
         var tags = file.Find("tags") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
         var own = tags.Entries.Select(each => each.Key.Value)
             .Where(tag => tags.ItemsOf(tag).OfType<YamlScalar>().Any(each => ids.Contains(each.Value)));
-        return YamlWriter.Write(resource) + (group is null ? "" : $"# in the group {group}\n")
-            + string.Concat(ConstraintTree.About(file, [.. ids, .. own]).Select(each => $"# {each}\n"));
+        var groupComment = group is null ? "" : $"# in the group {group}\n";
+        var constraintComments = ConstraintTree.About(file, [.. ids, .. own]).Select(each => $"# {each}\n");
+        return YamlWriter.Write(resource) + groupComment + string.Concat(constraintComments);
     }
 }
 
@@ -44,6 +50,7 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
         if (read.Value is not { } edited || edited.TextOf("id") != Id)
             return EditFault.Misread($"{FileName}: keep 'id: {Id}'; to rename a resource, delete and create it");
         if (ResourceTree.Find(file, Id) is not { } present) return ResourceTree.Unknown(file, Id);
+        // There is nothing to do if the text was not edited, or if the file has the edited content already.
         if (ClusterList.Read(Shown) is not { } shown || shown.ContentEquals(edited) || present.ContentEquals(edited))
             return null;
         if (ClusterList.Read(YamlWriter.Write(present))?.ContentEquals(shown) != true)
@@ -59,28 +66,38 @@ internal sealed record ReplaceResource(string Id, string Shown, string Edited, s
     private static YamlNode Graft(YamlNode? old, YamlNode edited) => edited switch
     {
         _ when old?.ContentEquals(edited) == true => old,
-        YamlMapping mapping => (old as YamlMapping ?? new(Place: default, Entries: [])) with
-        {
-            Entries =
-            [
-                .. from each in mapping.Entries
-                   let known = (old as YamlMapping)?.Entries.FirstOrDefault(entry => entry.Key.ContentEquals(each.Key))
-                   select (known ?? new(each.Key with { Place = default }, each.Value)) with
-                   {
-                       Value = Graft(known?.Value, each.Value),
-                   },
-            ],
-        },
-        YamlSequence list => (old as YamlSequence ?? new(Place: default, Items: [])) with
-        {
-            Items =
-            [
-                .. from each in list.Items
-                   let members = (old as YamlSequence)?.Items.OfType<YamlMapping>()
-                   let id = (each as YamlMapping)?.TextOf("id")
-                   select Graft(members?.FirstOrDefault(member => id != "" && member.TextOf("id") == id), each),
-            ],
-        },
+        YamlMapping mapping => MergeMapping(old as YamlMapping, mapping),
+        YamlSequence list => MergeList(old as YamlSequence, list),
         _ => edited with { Place = default, Anchor = null, Alias = null },
     };
+
+    /// <summary>Merges a mapping. Its entries are matched to the old ones by key.</summary>
+    private static YamlMapping MergeMapping(YamlMapping? old, YamlMapping edited)
+    {
+        var entries = new List<YamlEntry>();
+        foreach (var entry in edited.Entries)
+        {
+            var oldEntry = old?.Entries.FirstOrDefault(each => each.Key.ContentEquals(entry.Key));
+            var baseEntry = oldEntry ?? new YamlEntry(entry.Key with { Place = default }, entry.Value);
+            entries.Add(baseEntry with { Value = Graft(oldEntry?.Value, entry.Value) });
+        }
+
+        var baseMapping = old ?? new YamlMapping(Place: default, Entries: []);
+        return baseMapping with { Entries = [.. entries] };
+    }
+
+    /// <summary>Merges a list. Its items are matched to the old ones by <c>id</c>. One without an id is new.</summary>
+    private static YamlSequence MergeList(YamlSequence? old, YamlSequence edited)
+    {
+        var items = new List<YamlNode>();
+        foreach (var item in edited.Items)
+        {
+            var id = (item as YamlMapping)?.TextOf("id");
+            var oldItem = old?.Items.OfType<YamlMapping>().FirstOrDefault(each => id != "" && each.TextOf("id") == id);
+            items.Add(Graft(oldItem, item));
+        }
+
+        var baseList = old ?? new YamlSequence(Place: default, Items: []);
+        return baseList with { Items = [.. items] };
+    }
 }

@@ -15,21 +15,29 @@ internal static class ResourceTree
         AllOf(file).FirstOrDefault(each => each.TextOf("id") == id);
 
     /// <summary>
-    /// The clone that pcs would call so, as <c>db-clone</c> or <c>db-master</c>; null if there is none.
+    /// Resolves the name that pcs gives to a clone, such as <c>db-clone</c> or <c>db-master</c>, to the id <c>db</c>.
+    /// Returns null if there is no such clone, or if a resource has exactly that name.
     /// </summary>
-    public static string? CloneNamed(YamlMapping file, string name) =>
-        WithoutCloneEnding(name) is { } id && Find(file, name) is null && Find(file, id) is { } resource
-        && ((YamlMapping)DatabaseText.Complete(resource)).Find("clone") is not null
-            ? id
-            : null;
+    public static string? CloneNamed(YamlMapping file, string name)
+    {
+        if (WithoutCloneEnding(name) is not { } id || Find(file, name) is not null) return null;
+        if (Find(file, id) is not { } resource) return null;
+        // A database is a clone even if the file does not say so.
+        var completed = (YamlMapping)DatabaseText.Complete(resource);
+        return completed.Find("clone") is null ? null : id;
+    }
 
-    /// <summary>The words with the id of each clone in the place of its name in pcs.</summary>
+    /// <summary>Replaces each word that is the pcs name of a clone, such as <c>db-clone</c>, with its id.</summary>
     public static string[] WithPlainIds(YamlMapping file, IEnumerable<string> words) =>
         [.. words.Select(word => CloneNamed(file, word) ?? word)];
 
-    /// <summary>Null if the name has none of the endings that pcs gives to the id of a clone.</summary>
-    public static string? WithoutCloneEnding(string name) =>
-        name.LastIndexOf('-') is > 0 and var dash && name[dash..] is "-clone" or "-master" ? name[..dash] : null;
+    /// <summary>Strips the suffix that pcs adds to the id of a clone. Returns null if the name has none.</summary>
+    public static string? WithoutCloneEnding(string name)
+    {
+        var dash = name.LastIndexOf('-');
+        var hasCloneSuffix = dash > 0 && name[dash..] is "-clone" or "-master";
+        return hasCloneSuffix ? name[..dash] : null;
+    }
 
     /// <summary>The id of the group with that member; null if there is none.</summary>
     public static string? GroupOf(YamlMapping file, string id) =>
@@ -60,6 +68,7 @@ internal static class ResourceTree
     private static IEnumerable<YamlMapping> AllOf(YamlMapping file) => file.ItemsOf(Resources).OfType<YamlMapping>()
         .SelectMany(resource => resource.ItemsOf(Members).OfType<YamlMapping>().Prepend(resource));
 
+    /// <summary>Changes the resource in a list, or in a group of that list. Returns null if it is not there.</summary>
     private static YamlNode[]? ReplaceIn(
         IReadOnlyList<YamlNode> items, string id, Func<YamlMapping, YamlMapping?> change)
     {

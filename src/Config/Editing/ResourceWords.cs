@@ -9,12 +9,14 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ResourceWords(YamlMapping resource)
 {
+    /// <summary>The actions that may follow <c>op</c>: all that a timeout option applies to.</summary>
     private static readonly string[] Actions =
         [.. ResourceOptions.Operations.Options.SelectMany(option => (option.Type as DurationType)?.TimeoutOf ?? [])];
 
     /// <summary>The section to which the next words belong.</summary>
     private string _part = "params";
 
+    /// <summary>The action to which the next settings of an <c>op</c> section belong, or empty before one.</summary>
     private string _action = "";
 
     public YamlMapping Resource { get; private set; } = resource;
@@ -26,16 +28,22 @@ internal sealed class ResourceWords(YamlMapping resource)
     public string? Apply(IEnumerable<string> words)
     {
         foreach (var word in words)
-            if ((word.Split('=', 2) is [var name, var value] ? Put(name, value) : Begin(word)) is { } wrong)
-                return wrong;
-        return _part is "op" or "group" && (_action, Group) is ("", "")
-            ? $"something is missing behind '{_part}'"
-            : null;
+        {
+            var error = word.Split('=', 2) is [var name, var value] ? Put(name, value) : Begin(word);
+            if (error is not null) return error;
+        }
+
+        var lacksName = _part is "op" or "group" && _action == "" && Group == "";
+        return lacksName ? $"something is missing behind '{_part}'" : null;
     }
 
-    /// <summary>A number without a unit counts seconds, as everywhere in Pacemaker.</summary>
+    /// <summary>Appends <c>s</c> to a number without a unit, which counts seconds in Pacemaker.</summary>
     public static string WithUnit(string time) => time.Length > 0 && time.All(char.IsAsciiDigit) ? $"{time}s" : time;
 
+    /// <summary>
+    /// Handles a word without <c>=</c>: an action, the name of a group, or the keyword that begins a section. Returns
+    /// the error, or null.
+    /// </summary>
     private string? Begin(string word)
     {
         if (_part == "op" && (_action == "" || Actions.Contains(word)))
@@ -60,6 +68,7 @@ internal sealed class ResourceWords(YamlMapping resource)
         return null;
     }
 
+    /// <summary>Applies a <c>NAME=VALUE</c> word to the current section. Returns the error, or null.</summary>
     private string? Put(string name, string value)
     {
         if (_part is "params" or "meta" or "clone")
@@ -85,10 +94,16 @@ internal sealed class ResourceWords(YamlMapping resource)
             _ => null,
         };
         if (key is null)
-            return $"'op {_action}' has no '{name}'; it takes "
-                + (_action == "monitor" ? "interval, timeout and on-fail"
-                    : _action is "promote" or "demote" ? "on-fail"
-                    : "timeout and on-fail");
+        {
+            var validNames = _action switch
+            {
+                "monitor" => "interval, timeout and on-fail",
+                "promote" or "demote" => "on-fail",
+                _ => "timeout and on-fail",
+            };
+            return $"'op {_action}' has no '{name}'; it takes " + validNames;
+        }
+
         Resource = Resource.Put(key, value == "" ? null : MappingBuilder.Word(WithUnit(value)));
         return null;
     }

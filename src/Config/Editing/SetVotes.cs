@@ -13,6 +13,7 @@ internal sealed record SetVotes(IReadOnlyList<string> Nodes, string Votes) : Fil
         {
             if (file.Find("nodes") is not YamlMapping nodes || nodes.KeyOfNode(name) is not { } key)
                 return new EditFault(EditFaultKind.Unknown, $"there is no node '{name}'; see 'ocf status'");
+            // One vote is the default, so the key is removed.
             file = file.Put("nodes", nodes.Put(key, "votes", Votes == "1" ? "" : Votes));
         }
 

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Reads spans: a time, a range (<c>1ms..5ms</c>) or a distribution (<c>normal(1ms, 300us)</c>).</summary>
+/// <summary>
+/// Reads and writes a duration that may be random: a fixed time, a range (<c>1ms..5ms</c>) or a distribution
+/// (<c>normal(1ms, 300us)</c>).
+/// </summary>
 internal static class DistributionText
 {
     private static readonly string[] Known = ["normal", "uniform", "exp", "pareto"];
@@ -79,6 +82,7 @@ internal static class DistributionText
         if (!plain || !decimal.TryParse(shape, out var value) || value is < 1 or > 100)
             return (
                 Codes.BadDistribution, $"the shape '{shape}' of 'pareto' must be a number from 1 to 100, such as 1.8");
+        // The shape is stored in thousandths.
         span = new SpanDistribution(DistributionKind.Pareto, least, TimeSpan.Zero, (int)(value * 1000));
         return null;
     }

@@ -5,8 +5,10 @@ internal static class Names
 {
     private const int MaxLength = 63;
 
+    /// <summary>The words with which a scenario selects nodes.</summary>
     private static readonly string[] Selectors = ["any", "all", "one", "random", "minority", "majority", "dc", "owner"];
 
+    /// <summary>The words that have a meaning in conditions or in YAML.</summary>
     private static readonly string[] Words =
     [
         "and", "or", "not", "implies", "true", "false", "members", "stable", "yes", "no", "on", "off", "null", "none",

@@ -21,6 +21,7 @@ internal static class PartsText
         return null;
     }
 
+    /// <summary>Parses the drift rate of a clock. Returns the error, or null on success.</summary>
     public static string? ReadRate(string text, out int ratePpm)
     {
         ratePpm = 0;
@@ -40,11 +41,12 @@ internal static class PartsText
 
     public static string WriteRate(int ratePpm) => ratePpm < 0 ? $"{ratePpm}ppm" : $"+{ratePpm}ppm";
 
+    /// <summary>Parses digits with at most one decimal point between them. Returns null for any other text.</summary>
     private static decimal? ReadPlain(string text)
     {
         if (text.Length is 0 or > 12 || !char.IsAsciiDigit(text[0]) || !char.IsAsciiDigit(text[^1])) return null;
-        if (text.Any(each =>
-            each != '.' && !char.IsAsciiDigit(each)) || text.Count(each => each == '.') > 1) return null;
+        var hasOtherCharacters = text.Any(each => each != '.' && !char.IsAsciiDigit(each));
+        if (hasOtherCharacters || text.Count(each => each == '.') > 1) return null;
         return decimal.Parse(text);
     }
 }

@@ -10,6 +10,9 @@ public static partial class TimeText
     /// </summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(1000);
 
+    /// <summary>The most characters of a number, so that multiplying it by a unit cannot overflow.</summary>
+    private const int MaxNumberLength = 16;
+
     /// <summary>Parses a duration. Returns the error, or null on success.</summary>
     public static string? Read(string text, out TimeSpan span)
     {
@@ -22,14 +25,15 @@ public static partial class TimeText
         while (at < text.Length)
         {
             var number = NumberLength(text, at);
-            if (number is 0 or > 16)
+            if (number is 0 or > MaxNumberLength)
                 return $"'{text}' is not a time; write a number and a unit, such as 500ms or 1m30s";
             var unit = UnitLength(text, at + number);
             if (unit == 0 && at + number < text.Length)
                 return $"'{text}' is not a time; write a number and a unit, such as 500ms or 1m30s";
             if (unit == 0) return $"'{text}' lacks its unit; write {text}s or {text}ms (ns, us, ms, s, m, h, d)";
-            if (TicksOf(text.Substring(at + number, unit)) is not { } ticks)
-                return $"'{text.Substring(at + number, unit)}' is not a unit of time; use ns, us, ms, s, m, h or d";
+            var unitText = text.Substring(at + number, unit);
+            if (TicksOf(unitText) is not { } ticks)
+                return $"'{unitText}' is not a unit of time; use ns, us, ms, s, m, h or d";
             total += decimal.Parse(text.AsSpan(at, number)) * ticks;
             if (total > Max.Ticks) return $"'{text}' is longer than 1000 days";
             at += number + unit;
@@ -63,13 +67,22 @@ public static partial class TimeText
     {
         span = default;
         if (!Iso().IsMatch(text))
-            return text.Split('T')[0].AsSpan().ContainsAny('Y', 'M')
+        {
+            // Before the 'T', an 'M' means months. After it, minutes.
+            var hasMonthsOrYears = text.Split('T')[0].AsSpan().ContainsAny('Y', 'M');
+            return hasMonthsOrYears
                 ? $"'{text}' counts months or years, which vary in length; write days as P30D, and minutes as PT1M"
                 : $"'{text}' is not an ISO 8601 duration, such as PT30S or P1DT12H";
+        }
+
+        // Convert P1DT12H to 1d12h and parse that. An error message must still quote the original text.
         var plain = text[1..].Replace("T", "", StringComparison.Ordinal).ToLowerInvariant();
         return Read(plain, out span)?.Replace($"'{plain}'", $"'{text}'", StringComparison.Ordinal);
     }
 
+    /// <summary>
+    /// Matches an ISO 8601 duration without years and months. Each <c>(?=.)</c> demands that something follows.
+    /// </summary>
     [GeneratedRegex(@"^P(?=.)(\d+W)?(\d+D)?(T(?=.)(\d+H)?(\d+M)?(\d+(\.\d+)?S)?)?$")]
     private static partial Regex Iso();
 

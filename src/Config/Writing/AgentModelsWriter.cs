@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Writes the times of agents as <see cref="AgentModels"/> reads them.</summary>
+/// <summary>
+/// Writes the models of resource agents, such as how long their actions take, in the YAML syntax that
+/// <see cref="AgentModels"/> reads.
+/// </summary>
 public static class AgentModelsWriter
 {
     /// <returns>The YAML text, or an empty string if there are no models.</returns>
