@@ -5,23 +5,31 @@ namespace Ocf.Generator;
 /// <summary>Determines the wire encoding of a C# type, or explains why it has none.</summary>
 internal static class FormReader
 {
-    /// <param name="max">The declared bound of a number or text.</param>
-    /// <returns>The form, or null and what is wrong.</returns>
+    /// <summary>Returns the encoding of a field's type, or a null form and the text of the build error.</summary>
+    /// <param name="type">The C# type of the field, or of its elements.</param>
+    /// <param name="max">The bound from <c>[Max]</c>: the largest number, or the most bytes of a text.</param>
+    /// <param name="isFixed">Whether the field has <c>[Fixed64]</c>.</param>
     public static (ValueForm? Form, string Fault) Of(ITypeSymbol type, long? max, bool isFixed)
     {
         var name = type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat);
         if (isFixed)
-            return type.SpecialType == SpecialType.System_UInt64
-                ? (new Fixed64Form(), "")
-                : (null, "is no ulong, and cannot be [Fixed64]");
+        {
+            if (type.SpecialType == SpecialType.System_UInt64) return (new Fixed64Form(), "");
+            return (null, "is no ulong, and cannot be [Fixed64]");
+        }
+
         if (type.SpecialType == SpecialType.System_String)
-            return max is { } length
-                ? (new TextForm(length), "")
-                : (null, "is a text: say how many bytes it may have, [Max(n)]");
+        {
+            if (max is { } maxTextBytes) return (new TextForm(maxTextBytes), "");
+            return (null, "is a text: say how many bytes it may have, [Max(n)]");
+        }
+
         if (name == KernelNames.Payload)
-            return max is { } most
-                ? (new PayloadForm(most), "")
-                : (null, "is a payload: say how many bytes it may have, [Max(n)]");
+        {
+            if (max is { } maxPayloadBytes) return (new PayloadForm(maxPayloadBytes), "");
+            return (null, "is a payload: say how many bytes it may have, [Max(n)]");
+        }
+
         if (Number(type, name, max) is { } number) return (number, "");
         if (type.TypeKind == TypeKind.Enum) return OfEnumeration((INamedTypeSymbol)type, name, max);
         if (name == KernelNames.Message) return (new MessageForm(), "");
@@ -33,6 +41,10 @@ internal static class FormReader
             + "take a number, text, enumeration, list, or a record that has [Wire]");
     }
 
+    /// <summary>
+    /// Returns the encoding of a Boolean, an integer or a <c>TimeSpan</c>, or null for any other type. A signed integer
+    /// with a bound is encoded as unsigned. Without a bound it may be negative, and uses ZigZag encoding.
+    /// </summary>
     private static NumberForm? Number(ITypeSymbol type, string name, long? max) => (type.SpecialType, max) switch
     {
         (SpecialType.System_Boolean, _) => new(name, "bool", "reader.UpTo(1) != 0", "({0} ? 1UL : 0UL)"),
@@ -49,6 +61,10 @@ internal static class FormReader
         _ => null,
     };
 
+    /// <summary>
+    /// Returns the encoding of an enum. Its values must be 0, 1, 2 and so on, so that the decoder can validate a value
+    /// by comparing it with the last one.
+    /// </summary>
     private static (ValueForm? Form, string Fault) OfEnumeration(INamedTypeSymbol type, string name, long? max)
     {
         var values = type.GetMembers().OfType<IFieldSymbol>().Where(each => each.HasConstantValue)

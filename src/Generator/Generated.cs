@@ -6,9 +6,13 @@ namespace Ocf.Generator;
 /// The generator's output for one declaration. It is compared by value, so that the compiler skips the output step
 /// while it is unchanged.
 /// </summary>
+/// <param name="Name">The full name of the declared type.</param>
+/// <param name="Tag">The number that identifies the type on the wire, or null if it has none.</param>
+/// <param name="Source">The generated code, or an empty string if the declaration could not be read.</param>
 /// <param name="Place">
-/// The type's position, as a fault without a message. It is used to report a duplicate number.
+/// The type's source location, as a fault without a message. It is used to report a duplicate tag.
 /// </param>
+/// <param name="Faults">The build errors found in the declaration.</param>
 internal sealed record Generated(string Name, int? Tag, string Source, Fault Place, IReadOnlyList<Fault> Faults)
 {
     public static Generated From(INamedTypeSymbol type)
@@ -23,7 +27,9 @@ internal sealed record Generated(string Name, int? Tag, string Source, Fault Pla
     }
 
     public bool Equals(Generated? other) =>
-        other is not null && (Name, Tag, Source) == (other.Name, other.Tag, other.Source) && Place == other.Place
+        other is not null
+        && (Name, Tag, Source) == (other.Name, other.Tag, other.Source)
+        && Place == other.Place
         && Faults.SequenceEqual(other.Faults);
 
     public override int GetHashCode() => Source.GetHashCode();

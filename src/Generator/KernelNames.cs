@@ -8,5 +8,7 @@ internal static class KernelNames
     public const string Message = "global::" + Namespace + ".Message";
     public const string Payload = "global::" + Namespace + ".Payload";
     public const string Record = "global::" + Namespace + ".Record";
+
+    /// <summary>The number of tags in a family. A tag is <c>family * FamilySize + number</c>.</summary>
     public const int FamilySize = 64;
 }

@@ -13,9 +13,12 @@ internal static class OverloadSource
             var released = type.Fields.Where(field => field.Since <= level).ToList();
             var parameters = released.Select(field => $"{TypeOf(field)} {field.Name}").ToList();
             var arguments = type.Fields.Select(field => field.Since <= level ? field.Name : AbsenceOf(field));
-            code.Line().Line($"/// <summary>With the fields of protocol level {level}.</summary>")
-                .Line($"public {type.Name}({string.Join(", ", parameters)})")
-                .Line($"    : this({string.Join(", ", arguments)})").Line("{").Line("}");
+            code.Line();
+            code.Line($"/// <summary>With the fields of protocol level {level}.</summary>");
+            code.Line($"public {type.Name}({string.Join(", ", parameters)})");
+            code.Line($"    : this({string.Join(", ", arguments)})");
+            code.Line("{").Line("}");
+
             code.Line().Line($"public void Deconstruct(out {string.Join(", out ", parameters)})").Line("{");
             foreach (var field in released) code.Line($"{field.Name} = this.{field.Name};");
             code.Line("}");
@@ -29,6 +32,7 @@ internal static class OverloadSource
         _ => field.Form.Type,
     };
 
+    /// <summary>Returns the expression that an old constructor passes for a field that was added later.</summary>
     private static string AbsenceOf(Field field) => field switch
     {
         { Count: Count.List } => "[]",

@@ -7,7 +7,10 @@ namespace Ocf.Generator;
 /// </summary>
 internal static class RetiredTags
 {
-    /// <summary>Returns the numbers of this assembly's removed types, separated by spaces.</summary>
+    /// <summary>
+    /// Returns the tags of the assembly's <c>[Retired(family, number)]</c> attributes, separated by spaces. A string
+    /// compares by value, so the compiler can cache the result.
+    /// </summary>
     public static string Of(Compilation compilation) => string.Join(
         " ",
         from attribute in compilation.Assembly.GetAttributes()
@@ -16,6 +19,7 @@ internal static class RetiredTags
         let numbers = attribute.ConstructorArguments.Select(each => each.Value).OfType<int>().ToList()
         select numbers[0] * KernelNames.FamilySize + numbers[1]);
 
+    /// <summary>Returns a build error for each type whose tag is retired, or is used by an earlier type.</summary>
     public static IEnumerable<Fault> Check(IEnumerable<Generated> types, string retired)
     {
         var taken = retired.Split([' '], StringSplitOptions.RemoveEmptyEntries)
@@ -23,13 +27,17 @@ internal static class RetiredTags
         foreach (var type in types)
         {
             if (type.Tag is not { } tag) continue;
-            if (taken.TryGetValue(tag, out var owner))
-                yield return type.Place with
-                {
-                    Text = $"{type.Name} has the number {tag / KernelNames.FamilySize}.{tag % KernelNames.FamilySize} "
-                        + $"of {owner}; take the next one that is free",
-                };
-            else taken.Add(tag, type.Name);
+            if (!taken.TryGetValue(tag, out var owner))
+            {
+                taken.Add(tag, type.Name);
+                continue;
+            }
+
+            yield return type.Place with
+            {
+                Text = $"{type.Name} has the number {tag / KernelNames.FamilySize}.{tag % KernelNames.FamilySize} "
+                    + $"of {owner}; take the next one that is free",
+            };
         }
     }
 }

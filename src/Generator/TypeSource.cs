@@ -11,6 +11,7 @@ internal static class TypeSource
             .Line()
             .Line($"namespace {type.Namespace};")
             .Line();
+        // A type without a tag is not sent by itself, but only as a field of another type.
         var part = type.Tag is null ? $" : global::Ocf.Kernel.IWirePart<{type.Name}>" : "";
         code.Line($"partial {type.Keyword} {type.Name}{part}").Line("{");
         if (type.Tag is { } tag)

@@ -8,8 +8,13 @@ namespace Ocf.Generator;
 /// <param name="Read">The expression that reads a value.</param>
 internal abstract record ValueForm(string Type, string Proto, string Read)
 {
+    // The wire types of Protocol Buffers.
+    protected const int VarintWireType = 0;
+    protected const int Fixed64WireType = 1;
+    protected const int LengthDelimitedWireType = 2;
+
     /// <summary>The wire type of Protocol Buffers, which forms the lowest three bits of a field's key.</summary>
-    public virtual int WireType => 2;
+    public virtual int WireType => LengthDelimitedWireType;
 
     /// <summary>Whether the decoder's local variable for such a field starts as null.</summary>
     public virtual bool StartsAsNull => false;
@@ -30,10 +35,10 @@ internal abstract record ValueForm(string Type, string Proto, string Read)
 }
 
 /// <summary>A value that is one unsigned number on the wire.</summary>
-/// <param name="Bits">The expression of that number; <c>{0}</c> is the value.</param>
+/// <param name="Bits">The format of the expression that converts a value, <c>{0}</c>, to that number.</param>
 internal sealed record NumberForm(string Type, string Proto, string Read, string Bits) : ValueForm(Type, Proto, Read)
 {
-    public override int WireType => 0;
+    public override int WireType => VarintWireType;
 
     public string BitsOf(string value) => string.Format(Bits, value);
 
@@ -43,15 +48,17 @@ internal sealed record NumberForm(string Type, string Proto, string Read, string
         $"writer.UInt({key}); writer.UInt({BitsOf(value)});";
 }
 
+/// <summary>A <c>ulong</c> that always occupies eight bytes.</summary>
 internal sealed record Fixed64Form() : ValueForm("ulong", "fixed64", "reader.Fixed64()")
 {
-    public override int WireType => 1;
+    public override int WireType => Fixed64WireType;
 
     public override string Write(string key, string value) => $"writer.Fixed64({key}, {value});";
 
     public override string WriteAlways(string key, string value) => Write(key, value);
 }
 
+/// <summary>A string of at most <paramref name="Max"/> bytes.</summary>
 internal sealed record TextForm(long Max) : ValueForm("string", "string", $"reader.Text({Max})")
 {
     public override string Write(string key, string value) => $"writer.Text({key}, {value}, {Max});";

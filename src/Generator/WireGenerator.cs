@@ -21,10 +21,14 @@ public sealed class WireGenerator : IIncrementalGenerator
             foreach (var fault in type.Faults) output.ReportDiagnostic(fault.ToDiagnostic());
             if (type.Source != "") output.AddSource(type.Name + ".g.cs", type.Source);
         });
+
+        // Duplicate tags can be found only by looking at all types together.
         var retired = context.CompilationProvider.Select((compilation, _) => RetiredTags.Of(compilation));
         context.RegisterSourceOutput(types.Collect().Combine(retired), (output, all) =>
         {
-            foreach (var fault in RetiredTags.Check(all.Left, all.Right)) output.ReportDiagnostic(fault.ToDiagnostic());
+            var (allTypes, retiredTags) = all;
+            foreach (var fault in RetiredTags.Check(allTypes, retiredTags))
+                output.ReportDiagnostic(fault.ToDiagnostic());
         });
     }
 }

@@ -4,12 +4,16 @@ using Ocf.Kernel;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Limits the number of open calls of one gRPC connection. Most calls need a connection to the node, which allows 1,024
-/// for each access right, so without a limit one remote client could lock the local ones out.
+/// Limits the number of open calls of one gRPC connection. Most calls need a connection to the node, and the node
+/// allows 1,024 connections for each access right. Without a limit, one remote client could lock the local ones out.
 /// </summary>
 internal sealed class CallLimits(ClientAccess right)
 {
-    private const int Requests = 64, RequestsOfRight = 96, Streams = 64, StreamsOfRight = 256, Holds = 512;
+    // Limits for one gRPC connection.
+    private const int Requests = 64, Streams = 64, Holds = 512;
+
+    // Limits for all connections with the same access right together.
+    private const int RequestsOfRight = 96, StreamsOfRight = 256;
 
     private static readonly Dictionary<ClientAccess, (SemaphoreSlim Requests, SemaphoreSlim Streams)> Shared =
         Enum.GetValues<ClientAccess>().ToDictionary(
@@ -36,9 +40,14 @@ internal sealed class CallLimits(ClientAccess right)
         var taken = 0;
         try
         {
-            for (; taken < limits.Length; taken++)
-                if (!await limits[taken].WaitAsync(Lasts(kind) ? 0 : Timeout.Infinite, stop))
+            var waitMilliseconds = Lasts(kind) ? 0 : Timeout.Infinite;
+            foreach (var semaphore in limits)
+            {
+                if (!await semaphore.WaitAsync(waitMilliseconds, stop))
                     throw Statuses.Of(StatusCode.ResourceExhausted, WhyFull(kind));
+                taken++;
+            }
+
             return await call();
         }
         finally

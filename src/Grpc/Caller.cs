@@ -16,6 +16,8 @@ internal sealed class Caller
     private readonly List<ITransport> _transports = [];
     private bool _isDead;
 
+    /// <param name="node">The options for connecting to the node.</param>
+    /// <param name="remote">The TCP client, or null for a client of the Unix socket.</param>
     public Caller(ClusterOptions node, RemoteClient? remote)
     {
         _remote = remote;
@@ -44,7 +46,9 @@ internal sealed class Caller
                 $"this needs the right '{RemoteClient.NameOf(right)}', and the certificate is of {_remote}");
     }
 
-    /// <summary>Runs a call within its limits, and turns a fault into its status.</summary>
+    /// <summary>
+    /// Runs a call within the connection's limits and the request timeout, and maps its exceptions to gRPC statuses.
+    /// </summary>
     public async Task<T> ServeAsync<T>(CallKind kind, Func<CancellationToken, Task<T>> serve, CancellationToken ending)
     {
         if (kind is CallKind.Change or CallKind.Hold) Demand(ClientAccess.Use);
@@ -62,6 +66,7 @@ internal sealed class Caller
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
             var why = $"no node with quorum has answered in {timeout.TotalSeconds} s; see 'ocf status'";
+            // A read that timed out has changed nothing, whereas a write may still take effect.
             throw kind == CallKind.Read ? Statuses.Unchanged(why) : Statuses.Of(StatusCode.DeadlineExceeded, why);
         }
         catch (Exception fault) when (Statuses.Of(fault) is { } status)
@@ -96,6 +101,7 @@ internal sealed class Caller
         }
     }
 
+    /// <summary>Opens a connection to the node, and records it so that <see cref="Abort"/> can break it.</summary>
     private async Task<ITransport> DialAsync(string path, CancellationToken stop)
     {
         var transport = await (_remote?.DialAsync(path, stop) ?? SocketTransport.ConnectAsync(path, stop));

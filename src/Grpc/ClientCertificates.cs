@@ -13,6 +13,7 @@ internal sealed partial class ClientCertificates
 {
     private const int MaxFiles = 4096, MaxFileBytes = 65536;
 
+    /// <summary>The value is null if several files have the certificate, which then grants nothing.</summary>
     private readonly Dictionary<string, RemoteClient?> _byFingerprint = [];
 
     public ClientCertificates(string folder)
@@ -28,16 +29,19 @@ internal sealed partial class ClientCertificates
 
     public List<string> Problems { get; } = [];
 
+    /// <summary>Returns an error message if the certificate is outside its validity period, or else null.</summary>
     public static string? WhyInvalid(X509Certificate2 certificate)
     {
         var from = certificate.NotBefore.ToUniversalTime();
         var until = certificate.NotAfter.ToUniversalTime();
-        return DateTime.UtcNow > until ? $"the certificate expired at {until:u}"
-            : DateTime.UtcNow < from ? $"the certificate is not valid before {from:u}"
-            : null;
+        if (DateTime.UtcNow > until) return $"the certificate expired at {until:u}";
+        if (DateTime.UtcNow < from) return $"the certificate is not valid before {from:u}";
+        return null;
     }
 
-    /// <param name="refusal">Why the result is null.</param>
+    /// <summary>
+    /// Returns the client that a certificate belongs to, or null with the reason in <paramref name="refusal"/>.
+    /// </summary>
     public RemoteClient? Identify(X509Certificate2? certificate, out string refusal)
     {
         refusal = "it has no certificate";
@@ -57,10 +61,13 @@ internal sealed partial class ClientCertificates
             ? paths.Where(path => !Path.GetFileName(path).StartsWith('.')).Order(StringComparer.Ordinal)
             : throw new IOException($"it has more than {MaxFiles} files");
 
+    /// <summary>Adds the certificates of one subfolder, whose name is the access right that they grant.</summary>
     private void AddClass(string folder)
     {
-        if (Array.FindAll(Enum.GetValues<ClientAccess>(), each => RemoteClient.NameOf(each) == Path.GetFileName(folder))
-            is not [var access])
+        var folderName = Path.GetFileName(folder);
+        var matchingRights =
+            Array.FindAll(Enum.GetValues<ClientAccess>(), each => RemoteClient.NameOf(each) == folderName);
+        if (matchingRights is not [var access])
             throw new IOException("certificates belong in the folders read, use and administer");
         foreach (var path in List(folder)) Read(path, () => Add(path, access));
     }
@@ -69,19 +76,26 @@ internal sealed partial class ClientCertificates
     {
         if (!FileName().IsMatch(Path.GetFileName(file)))
             throw new IOException("name it NAME.crt, with at most 20 letters, digits, '.', '_' or '-' in NAME");
-        // Check the length first: a named pipe has none, and opening it would block all later revocations.
         var target = File.ResolveLinkTarget(Path.GetFullPath(file), returnFinalTarget: true)?.FullName ?? file;
+        // Check the length first: a named pipe has none, and opening it would block all later revocations.
         var text = new FileInfo(target).Length is > 0 and <= MaxFileBytes ? File.ReadAllText(target) : "";
-        if (!PemEncoding.TryFind(text, out var pem) || text[pem.Label] != "CERTIFICATE"
-            || PemEncoding.TryFind(text.AsSpan(pem.Location.End), out _))
+        var hasOneCertificate = PemEncoding.TryFind(text, out var pem)
+            && text[pem.Label] == "CERTIFICATE"
+            && !PemEncoding.TryFind(text.AsSpan(pem.Location.End), out _);
+        if (!hasOneCertificate)
             throw new IOException("it must hold one PEM certificate, without its chain or key");
         var fingerprint = FingerprintOf(Convert.FromBase64String(text[pem.Base64Data]));
-        if (_byFingerprint.TryAdd(fingerprint, new(Path.GetFileNameWithoutExtension(file), access))) return;
+        var client = new RemoteClient(Path.GetFileNameWithoutExtension(file), access);
+        if (_byFingerprint.TryAdd(fingerprint, client)) return;
+
         var other = _byFingerprint[fingerprint]?.ToString() ?? "another client";
         _byFingerprint[fingerprint] = null;
         throw new IOException($"{other} has the same certificate; delete one of them");
     }
 
+    /// <summary>
+    /// Runs <paramref name="read"/> unless the path is world-writable, and adds any failure to <see cref="Problems"/>.
+    /// </summary>
     private void Read(string path, Action read)
     {
         try

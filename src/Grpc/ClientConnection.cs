@@ -30,7 +30,10 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     private Connection? _node;
     private ulong _last;
 
-    /// <param name="timeout">A client that sends nothing for this long is considered dead.</param>
+    /// <summary>
+    /// Runs <paramref name="serve"/>, the rest of Kestrel's pipeline, until the connection ends. A client that sends
+    /// nothing for <paramref name="timeout"/> is considered dead.
+    /// </summary>
     public async Task ServeAsync(ConnectionDelegate serve, TimeSpan timeout)
     {
         client.Features.Set(this);
@@ -62,6 +65,9 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         client.Abort();
     }
 
+    /// <summary>
+    /// Sends a request to the node and yields its answers. Cancels the call if the reader stops before the last one.
+    /// </summary>
     public async IAsyncEnumerable<ClientTold> AskAsync(
         ClientRequest request, [EnumeratorCancellation] CancellationToken ending)
     {
@@ -106,7 +112,8 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
                 _ = ReceiveAsync(_node);
             }
 
-            _calls[++_last] = answers;
+            _last++;
+            _calls[_last] = answers;
             await _node.AskAsync(request, cancellation: default, _last);
             return _last;
         }
@@ -141,12 +148,18 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         }
     }
 
+    /// <summary>
+    /// Routes the node's answers to their calls. Closes the client's connection when the node's connection ends.
+    /// </summary>
     private async Task ReceiveAsync(Connection node)
     {
         while (await node.ReadAnyAsync(client.ConnectionClosed) is { } response)
-            if (_calls.TryGetValue(response.Call, out var answers)
-                && await answers.Writer.WaitToWriteAsync(client.ConnectionClosed))
-                answers.Writer.TryWrite(response);
+        {
+            if (!_calls.TryGetValue(response.Call, out var answers)) continue;
+            var isCallOpen = await answers.Writer.WaitToWriteAsync(client.ConnectionClosed);
+            if (isCallOpen) answers.Writer.TryWrite(response);
+        }
+
         _caller.Abort();
         client.Abort();
     }

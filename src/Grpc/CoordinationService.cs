@@ -25,9 +25,12 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         });
 
     public override Task<Entry> Get(GetRequest request, ServerCallContext context) =>
-        ServeAsync(context, CallKind.Read, async (cluster, stop) => EntryOf(
-            await cluster.State.GetAsync(Required(request.Key, "key"), stop)
-            ?? throw Statuses.Of(StatusCode.NotFound, $"there is no entry '{request.Key}'")));
+        ServeAsync(context, CallKind.Read, async (cluster, stop) =>
+        {
+            var entry = await cluster.State.GetAsync(Required(request.Key, "key"), stop)
+                ?? throw Statuses.Of(StatusCode.NotFound, $"there is no entry '{request.Key}'");
+            return EntryOf(entry);
+        });
 
     public override Task List(ListRequest request, IServerStreamWriter<Entry> stream, ServerCallContext context) =>
         ServeAsync(context, CallKind.Read, async (cluster, stop) =>
@@ -42,9 +45,9 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             TimeSpan? timeToLive =
                 request.HasTtlSeconds ? Seconds(request.TtlSeconds, "ttl_seconds", least: 0.001, MaxTimeToLive) : null;
             var writes = request.Writes.Select(WriteOf).ToList();
-            return await cluster.State.TryWriteAsync(request.Expected, writes, timeToLive, stop) is { } revision
-                ? new ChangeResponse { Revision = revision }
-                : throw Statuses.Of(StatusCode.FailedPrecondition, "an entry is not as expected; read it again");
+            var revision = await cluster.State.TryWriteAsync(request.Expected, writes, timeToLive, stop)
+                ?? throw Statuses.Of(StatusCode.FailedPrecondition, "an entry is not as expected; read it again");
+            return new ChangeResponse { Revision = revision };
         });
 
     public override Task<AddResponse> Add(AddRequest request, ServerCallContext context) =>
@@ -71,7 +74,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             var name = Required(request.Name, "name");
             var mode = request.Shared ? LockMode.ProtectedRead : LockMode.Exclusive;
             var options = new LockOptions { Program = CallerOf(context).Name };
-            var hold = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true) is { } wait
+            var timeout = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true);
+            var hold = timeout is { } wait
                 ? await cluster.Locks.TryAcquireAsync(name, mode, wait, options, stop) ?? throw NotGranted(name)
                 : await cluster.Locks.AcquireAsync(name, mode, options, stop);
             return new Grant(hold, hold.Token, hold.Lost);
@@ -82,9 +86,10 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         HoldAsync(context, stream, async (cluster, stop) =>
         {
             var semaphore = cluster.Locks.Semaphore(Required(request.Name, "name"), Count(request.Limit, "limit"));
-            return GrantOf(Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true) is { } wait
-                ? await semaphore.TryAcquireAsync(wait, stop) ?? throw NotGranted(request.Name)
-                : await semaphore.AcquireAsync(stop));
+            var timeout = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true);
+            if (timeout is not { } wait) return GrantOf(await semaphore.AcquireAsync(stop));
+            var permit = await semaphore.TryAcquireAsync(wait, stop) ?? throw NotGranted(request.Name);
+            return GrantOf(permit);
         });
 
     public override Task Lead(LeadRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
@@ -92,8 +97,8 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         {
             var name = Required(request.Name, "name");
             var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
-            return GrantOf(await WithinAsync(wait, limit => cluster.LeadAsync(name, request.Text, limit), stop)
-                ?? throw NotGranted(name));
+            var lead = await WithinAsync(wait, limit => cluster.LeadAsync(name, request.Text, limit), stop);
+            return GrantOf(lead ?? throw NotGranted(name));
         });
 
     public override Task HoldKey(HoldKeyRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
@@ -105,6 +110,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             }
             catch (RequestRefusedException refused)
             {
+                // Report the refusal as AlreadyExists only if a read confirms that the key exists.
                 if (refused.IsForbidden || await cluster.State.GetAsync(request.Key, stop) is null) throw;
                 throw Statuses.Of(StatusCode.AlreadyExists, refused.Message);
             }
@@ -130,6 +136,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         ServeAsync(context, CallKind.Stream, async (cluster, stop) =>
         {
             var topic = await cluster.Topic(Required(request.Topic, "topic")).OpenAsync(stop);
+            // Opening the cursor returns the number of the event after which the subscription starts.
             var after = await topic.UseWithRetryAsync(
                 Events.TopicAct.Open, request.Cursor, request.HasAfterNumber ? request.AfterNumber : null, stop);
             var reading = await topic.BeginAsync(new Subscription { After = after, Subjects = request.Subjects }, stop);
@@ -169,9 +176,9 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
                 var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
                 using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, withdrawn);
                 var delivery =
-                    await WithinAsync(wait, limit => Delivery.TakeAsync(queue, withdrawn, limit), ending.Token)
-                    ?? throw Statuses.Of(
-                        StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
+                    await WithinAsync(wait, limit => Delivery.TakeAsync(queue, withdrawn, limit), ending.Token);
+                if (delivery is null)
+                    throw Statuses.Of(StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
                 await delivery.ServeAsync(CallerOf(context).Holds, stream, ending.Token);
             }));
 
@@ -224,11 +231,19 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             return new Empty();
         });
 
+    /// <summary>
+    /// Serves a call that acquires something, such as a lock: acquires it, sends the hold to the client, and keeps the
+    /// call open until the hold is released or lost.
+    /// </summary>
     private static Task<Empty> HoldAsync(
         ServerCallContext context, IServerStreamWriter<Hold> stream,
         Func<Cluster, CancellationToken, Task<Grant>> take) =>
-        ServeAsync(context, CallKind.Hold, async (cluster, stop) => await CallerOf(context).Holds.KeepAsync(
-            await take(cluster, stop), hold => stream.WriteAsync(hold, stop), stop));
+        ServeAsync(context, CallKind.Hold, async (cluster, stop) =>
+        {
+            var holds = CallerOf(context).Holds;
+            var grant = await take(cluster, stop);
+            await holds.KeepAsync(grant, hold => stream.WriteAsync(hold, stop), stop);
+        });
 
     /// <summary>Runs an operation with a timeout. Returns null if the timeout expires.</summary>
     private static async Task<T?> WithinAsync<T>(

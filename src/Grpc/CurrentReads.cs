@@ -12,7 +12,10 @@ internal sealed class CurrentReads(ClientConnection connection, TimeSpan timeout
 {
     private static readonly TimeSpan QuorumCheckInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>A burst of reads must not use up the 64 calls that the node allows a connection.</summary>
+    /// <summary>
+    /// Limits concurrent catch-ups, so that a burst of reads does not use up the 64 calls that the node allows a
+    /// connection.
+    /// </summary>
     private readonly SemaphoreSlim _turns = new(8);
 
     public async Task PrepareAsync(ReadState read, CancellationToken ending)
@@ -37,18 +40,24 @@ internal sealed class CurrentReads(ClientConnection connection, TimeSpan timeout
         }
     }
 
+    /// <summary>
+    /// Waits for a linearizable read, which completes only once the node has caught up. Gives up if the node has no
+    /// quorum, which local reads check periodically.
+    /// </summary>
     private async Task CatchUpAsync(CancellationToken stop)
     {
         Task? newest = null;
         while ((await ReadNothingAsync(isNewest: false, stop)).IsQuorate)
         {
             newest ??= ReadNothingAsync(isNewest: true, stop);
-            if (await Task.WhenAny(newest, Task.Delay(QuorumCheckInterval, stop)) != newest) continue;
+            var firstCompleted = await Task.WhenAny(newest, Task.Delay(QuorumCheckInterval, stop));
+            if (firstCompleted != newest) continue;
             await newest;
             return;
         }
     }
 
+    /// <summary>Reads the empty key, only to obtain the node's status that comes with every answer.</summary>
     private async Task<Standing> ReadNothingAsync(bool isNewest, CancellationToken stop)
     {
         var read = new ReadState(Key: "", IsPrefix: false, isNewest, IsWatch: false, After: 0);

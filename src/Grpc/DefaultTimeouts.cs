@@ -8,10 +8,10 @@ using Ocf.Resources;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Fills in the timeouts of requests. An absent timeout arrives as zero, with which a node would make the change and
-/// immediately answer that the outcome is unknown. So zero becomes the default timeout, and a negative value, which
-/// means no limit for a lock, becomes one hour. Locks and queries are left alone, because zero has its own meaning
-/// there.
+/// Fills in the timeouts of requests; most request types call theirs <c>Patience</c>. An absent timeout arrives as
+/// zero, with which a node would make the change and immediately answer that the outcome is unknown. So zero becomes
+/// the default timeout, and a negative value, which means no limit for a lock, becomes one hour. Locks and queries are
+/// left alone, because zero has its own meaning there.
 /// </summary>
 internal static class DefaultTimeouts
 {
@@ -34,6 +34,9 @@ internal static class DefaultTimeouts
         _ => request,
     };
 
-    private static TimeSpan OrDefault(TimeSpan given, TimeSpan defaultValue) =>
-        given > TimeSpan.Zero ? given : given == TimeSpan.Zero ? defaultValue : ChangeState.MaxPatience;
+    private static TimeSpan OrDefault(TimeSpan given, TimeSpan defaultValue)
+    {
+        if (given > TimeSpan.Zero) return given;
+        return given == TimeSpan.Zero ? defaultValue : ChangeState.MaxPatience;
+    }
 }

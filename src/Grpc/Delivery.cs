@@ -8,6 +8,9 @@ namespace Ocf.Grpc;
 /// Delivers a queue message that the gateway has taken for a client. The delivery counts as an attempt only if the
 /// client receives it.
 /// </summary>
+/// <param name="worker">The queue worker that holds the message.</param>
+/// <param name="message">The message to deliver.</param>
+/// <param name="withdrawn">Is cancelled when the client withdraws its <c>Take</c> call.</param>
 internal sealed class Delivery(QueueWorker worker, QueuedMessage message, CancellationToken withdrawn)
     : IAsyncDisposable
 {
@@ -15,6 +18,7 @@ internal sealed class Delivery(QueueWorker worker, QueuedMessage message, Cancel
     private bool _isUnsent;
     private Task? _leaving;
 
+    /// <summary>Joins the queue as a worker, and waits for the next message.</summary>
     public static async Task<Delivery> TakeAsync(
         ClusterQueue queue, CancellationToken withdrawn, CancellationToken stop)
     {
@@ -48,12 +52,21 @@ internal sealed class Delivery(QueueWorker worker, QueuedMessage message, Cancel
         }
     }
 
+    /// <summary>
+    /// Leaves the queue, once. A message that the client has not seen goes back without counting as an attempt.
+    /// </summary>
     public ValueTask DisposeAsync()
     {
         lock (_gate)
         {
-            if (_leaving is null && (_isUnsent || withdrawn.IsCancellationRequested)) worker.ReturnUnseen();
-            return new ValueTask(_leaving ??= worker.DisposeAsync().AsTask());
+            if (_leaving is null)
+            {
+                var isUnseen = _isUnsent || withdrawn.IsCancellationRequested;
+                if (isUnseen) worker.ReturnUnseen();
+                _leaving = worker.DisposeAsync().AsTask();
+            }
+
+            return new ValueTask(_leaving);
         }
     }
 

@@ -30,7 +30,7 @@ internal static class Fields
     /// Whether a wait of zero is allowed. It can succeed only if the node can answer without a commit.
     /// </param>
     public static TimeSpan? Wait(bool isGiven, double seconds, bool canTry) =>
-        isGiven ? Seconds(seconds, "wait_seconds", canTry ? 0 : 0.001, TakeLock.MaxPatience) : null;
+        isGiven ? Seconds(seconds, "wait_seconds", least: canTry ? 0 : 0.001, TakeLock.MaxPatience) : null;
 
     public static TimeSpan Seconds(double seconds, string field, double least, TimeSpan most) =>
         seconds >= least && seconds <= most.TotalSeconds
@@ -79,13 +79,18 @@ internal static class Fields
         return sent;
     }
 
+    /// <summary>
+    /// Converts an update to one or more gRPC messages of about <see cref="UpdateBytes"/> each. All but the last have
+    /// <c>has_more</c> set.
+    /// </summary>
     public static IEnumerable<V1.Update> PartsOf(StateUpdate update)
     {
         var part = new V1.Update { Revision = update.Revision, IsSnapshot = update.IsWhole };
         var bytes = 0;
-        var changes = update.Removed.Select(key => new V1.Update { Deleted = { key } })
-            .Concat(update.Entries.Select(entry => new V1.Update { Entries = { EntryOf(entry) } }));
-        foreach (var change in changes)
+        // Each change is wrapped in an update of its own, so that it can be measured and merged into a part.
+        var deletions = update.Removed.Select(key => new V1.Update { Deleted = { key } });
+        var writes = update.Entries.Select(entry => new V1.Update { Entries = { EntryOf(entry) } });
+        foreach (var change in deletions.Concat(writes))
         {
             if (bytes >= UpdateBytes)
             {

@@ -10,8 +10,8 @@ using Ocf.Monitor;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Serves client requests (paper 3.3.2) over gRPC, as <c>ocf_v1.proto</c> and <c>ocf.proto</c> declare them. The
-/// gateway is an ordinary client of the node, so nobody can do more through it than its user may.
+/// Hosts the gRPC server for the services of <c>ocf_v1.proto</c> and <c>ocf.proto</c> (paper 3.3.2). The gateway is an
+/// ordinary client of the node, so nobody can do more through it than the user it runs as may do.
 /// </summary>
 internal static class Gateway
 {
@@ -24,7 +24,9 @@ internal static class Gateway
     /// <summary>The limit of open calls on a connection. Each lock that a client holds is an open call.</summary>
     private const int MaxCalls = 1024;
 
-    /// <param name="tls">Null if <paramref name="listen"/> is the path of a Unix socket.</param>
+    /// <summary>
+    /// Serves until stopped. <paramref name="tls"/> is null if <paramref name="listen"/> is the path of a Unix socket.
+    /// </summary>
     public static async Task RunAsync(string listen, TlsListener? tls, ClusterOptions node, CancellationToken stop)
     {
         if (tls is not null && !await ListenerArguments.WaitForAddressAsync(tls.Address, Console.Out, stop)) return;
@@ -75,7 +77,9 @@ internal static class Gateway
 
     private static void ListenLocally(KestrelServerOptions kestrel, string path, ClusterOptions node)
     {
-        if (node.Socket is null && Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock"))
+        // Clients, and the gateway itself unless it has --socket, find the node by looking for such a file.
+        var looksLikeNodeSocket = Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock");
+        if (node.Socket is null && looksLikeNodeSocket)
             throw new IOException("clients would take it for the socket of a node");
         // Remove a stale socket that a killed gateway has left behind.
         if (new FileInfo(path) is { Exists: true, Length: 0 }) File.Delete(path);

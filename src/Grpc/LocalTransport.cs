@@ -46,8 +46,8 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
         {
             while (await NextAsync(cancellationToken) is { } client)
             {
-                // The kernel assigns the lowest free descriptor, so its number shows how many are in use.
                 var wasFull = _isFull;
+                // The kernel assigns the lowest free descriptor, so its number shows how many are in use.
                 _isFull = client.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket.Handle >= _room;
                 if (!_isFull) return client;
                 if (!wasFull) Console.WriteLine("refused a client: too few descriptors are free; raise LimitNOFILE");
@@ -67,11 +67,15 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
 
         public ValueTask DisposeAsync() => present.DisposeAsync();
 
-        private static long DescriptorLimit() => long.Parse(
-            File.ReadLines("/proc/self/limits")
-                .First(line => line.StartsWith("Max open files", StringComparison.Ordinal))
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)[3],
-            CultureInfo.InvariantCulture);
+        /// <summary>Returns the soft limit of open files, from the line "Max open files SOFT HARD files".</summary>
+        private static long DescriptorLimit()
+        {
+            const int softLimitColumn = 3;
+            var limitLine = File.ReadLines("/proc/self/limits")
+                .First(line => line.StartsWith("Max open files", StringComparison.Ordinal));
+            var columns = limitLine.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            return long.Parse(columns[softLimitColumn], CultureInfo.InvariantCulture);
+        }
 
         /// <summary>
         /// Accepts the next connection, and recreates the socket if its file disappears. Returns null once Kestrel has
@@ -84,6 +88,7 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
                 var next = present.AcceptAsync(stop).AsTask();
                 do
                 {
+                    // Wake up periodically to check that the socket file still exists.
                     await ((Task)next).WaitAsync(CheckInterval, CancellationToken.None)
                         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                     if (next.IsCompleted) return await next;
@@ -93,9 +98,11 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
                 // Unbind before binding again, because unbinding deletes the file. Do not dispose the listener: open
                 // connections still use its memory.
                 await present.UnbindAsync(stop);
-                while (await TryRenewAsync() is not true and var isRenewed)
+                while (true)
                 {
+                    var isRenewed = await TryRenewAsync();
                     if (isRenewed is null) return null;
+                    if (isRenewed is true) break;
                     await Task.Delay(CheckInterval, stop);
                 }
             }

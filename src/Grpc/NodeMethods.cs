@@ -18,6 +18,8 @@ internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
 
     public void OnServiceMethodDiscovery(ServiceMethodProviderContext<NodeCalls> context)
     {
+        // The enum Number of ocf.proto lists the tag of each message type, under the type's name with a prefix. The
+        // keys ignore case and underscores, so that they can be looked up by that name.
         var numbers = Descriptors.Node.File.FindTypeByName<EnumDescriptor>("Number").Values.ToDictionary(
             value => value.Name.Replace("_", ""), value => (uint)value.Number, StringComparer.OrdinalIgnoreCase);
         foreach (var declared in Descriptors.Node.Methods)
@@ -54,6 +56,7 @@ internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
         }
     }
 
+    /// <summary>Decodes a request. The node's codec expects the type's tag before the fields, so prepend it.</summary>
     private static ClientRequest Read(uint number, byte[] fields)
     {
         var writer = new WireWriter();

@@ -6,6 +6,8 @@ namespace Ocf.Grpc;
 
 /// <summary>A lock, permit, lead, key or job that the cluster has given to a client.</summary>
 /// <param name="Owner">Disposing it releases the grant.</param>
+/// <param name="Token">The fencing token.</param>
+/// <param name="Lost">Is cancelled when the cluster no longer grants it.</param>
 /// <param name="Finish">Completes a job. Null for all other grants.</param>
 internal sealed record Grant(
     IAsyncDisposable Owner, ulong Token, CancellationToken Lost, Func<CancellationToken, Task>? Finish = null);
@@ -18,13 +20,17 @@ internal sealed class OpenHolds
 {
     private readonly ConcurrentDictionary<ulong, Open> _open = new();
 
-    /// <summary>Returns when the client releases the hold, and throws when it is lost.</summary>
+    /// <summary>
+    /// Registers a grant, sends its hold to the client, and waits. Returns when the client releases the hold, and
+    /// throws when it is lost.
+    /// </summary>
     public async Task KeepAsync(Grant grant, Func<V1.Hold, Task> send, CancellationToken ending)
     {
         // Use a random id. Libraries reconnect silently, so with a counter a late Release could end a hold of the new
-        // connection.
+        // connection. The lowest bit is set because zero would mean that the field is absent.
         var id = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) | 1;
-        var open = _open[id] = new Open(grant);
+        var open = new Open(grant);
+        _open[id] = open;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ending, grant.Lost);
         try
         {
@@ -45,10 +51,12 @@ internal sealed class OpenHolds
     public async Task ReleaseAsync(ulong id, CancellationToken stop)
     {
         var open = Find(id);
-        if (open.Grant.Lost.IsCancellationRequested || !_open.TryRemove(id, out _)) throw Lost();
+        if (open.Grant.Lost.IsCancellationRequested) throw Lost();
+        if (!_open.TryRemove(id, out _)) throw Lost();
         await open.EndAsync().WaitAsync(stop);
     }
 
+    /// <summary>Marks the job with this hold id as done, and ends the hold.</summary>
     public async Task FinishAsync(ulong id, CancellationToken stop)
     {
         var finish = Find(id).Grant.Finish

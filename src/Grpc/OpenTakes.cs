@@ -3,8 +3,8 @@ using Grpc.Core;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Tracks the pending <c>Take</c> calls of one connection, so that the client can withdraw them. A plain cancellation
-/// may cross the job on the wire, so only the client knows that no worker has seen the message.
+/// Tracks the pending <c>Take</c> calls of one connection, so that the client can withdraw them. Cancelling the call is
+/// not enough: the job may already be on its way, and only the client knows that no worker has seen the message.
 /// </summary>
 internal sealed class OpenTakes
 {
@@ -22,7 +22,9 @@ internal sealed class OpenTakes
     /// <param name="take">Runs the call. A withdrawal cancels its token.</param>
     public async Task RunAsync(ulong id, Func<CancellationToken, Task> take)
     {
-        var open = new Open(new(), new(TaskCreationOptions.RunContinuationsAsynchronously));
+        var open = new Open(
+            new CancellationTokenSource(),
+            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         lock (_open)
         {
             if (_early.Contains(id)) throw Withdrawn();
@@ -45,7 +47,9 @@ internal sealed class OpenTakes
         }
     }
 
-    /// <summary>Returns when the take has ended, so that the client may close its connection.</summary>
+    /// <summary>
+    /// Cancels a pending call and waits until it has ended, so that the client may then close its connection.
+    /// </summary>
     public async Task WithdrawAsync(ulong id, CancellationToken stop)
     {
         Open? open;

@@ -5,7 +5,7 @@ using Ocf.Monitor;
 
 namespace Ocf.Grpc;
 
-/// <summary>The program <c>ocf-grpc</c>.</summary>
+/// <summary>The entry point of <c>ocf-grpc</c>, which parses the command line and runs the gateway.</summary>
 internal static class Program
 {
     private const int DefaultSeconds = 20, DefaultNodeSeconds = 10, DefaultRequestSeconds = 30;
@@ -62,19 +62,20 @@ internal static class Program
     private static TlsListener? ParseTls(ParseResult parsed)
     {
         var listen = parsed.GetRequiredValue(Listen);
-        if (listen.Contains('/') || !(listen.Contains(':') || IPEndPoint.TryParse(listen, out _)))
+        var isSocketPath = listen.Contains('/') || (!listen.Contains(':') && !IPEndPoint.TryParse(listen, out _));
+        if (isSocketPath)
         {
             Option[] forTcp = [Certificate, Key, Clients, ClientTimeout];
-            return Array.Find(forTcp, option => parsed.GetResult(option) is not null) is { } given
-                ? throw new GatewayFailure($"{given.Name} needs --listen ADDRESS:PORT, but '{listen}' is a path")
-                : null;
+            var given = Array.Find(forTcp, option => parsed.GetResult(option) is not null);
+            if (given is null) return null;
+            throw new GatewayFailure($"{given.Name} needs --listen ADDRESS:PORT, but '{listen}' is a path");
         }
 
         var arguments = new ListenerArguments(message => new GatewayFailure(message));
         var address = arguments.ParseAddress(listen, examplePort: 5417);
         var timeout = ParseSeconds(parsed, ClientTimeout, DefaultSeconds);
-        if (arguments.LoadCertificate(parsed.GetValue(Certificate), parsed.GetValue(Key)) is not { } certificate
-            || parsed.GetValue(Clients) is not { } folder)
+        var certificate = arguments.LoadCertificate(parsed.GetValue(Certificate), parsed.GetValue(Key));
+        if (certificate is null || parsed.GetValue(Clients) is not { } folder)
             throw new GatewayFailure($"--listen {listen} needs --tls-cert and --clients: TCP always has mutual TLS");
         if (ClientCertificates.WhyInvalid(certificate.TargetCertificate) is { } why)
             throw new GatewayFailure($"{parsed.GetValue(Certificate)}: {why}; renew it, or set the clock");

@@ -13,6 +13,7 @@ namespace Ocf.Grpc;
 /// </summary>
 internal sealed record RemoteClient(string Name, ClientAccess Access)
 {
+    /// <summary>The leading NUL puts a Unix socket address in Linux's abstract namespace, so it has no file.</summary>
     private const string Prefix = "\0ocf/";
 
     /// <summary>
@@ -48,16 +49,20 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
         await Probing.WaitAsync(cancellation);
         try
         {
+            // The path and the modification time together identify one run of the node.
             var file = new FileInfo(node);
             var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true);
             (string, DateTime)? socket = target is { Exists: true } ? (node, target.LastWriteTimeUtc) : null;
             if (socket is not null && socket == _probed) return;
-            if (!await MayReadAsync(node, from: null, cancellation))
+            var gatewayHasAccess = await MayReadAsync(node, from: null, cancellation);
+            if (!gatewayHasAccess)
                 throw new RequestRefusedException("'access' in the cluster file gives the gateway's user no right")
                 {
                     IsForbidden = true,
                 };
-            if (await MayReadAsync(node, new(Prefix + RandomNumberGenerator.GetHexString(3)), cancellation))
+            var addressWithoutRight = new UnixDomainSocketEndPoint(Prefix + RandomNumberGenerator.GetHexString(3));
+            var nodeIgnoresAddress = await MayReadAsync(node, addressWithoutRight, cancellation);
+            if (nodeIgnoresAddress)
                 throw new NodeUnavailableException("the node is too old for remote clients; upgrade and restart it");
             _probed = socket;
         }
@@ -67,6 +72,7 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
         }
     }
 
+    /// <summary>Returns whether the node permits a read on a connection bound to <paramref name="from"/>.</summary>
     private static async Task<bool> MayReadAsync(
         string node, UnixDomainSocketEndPoint? from, CancellationToken cancellation)
     {

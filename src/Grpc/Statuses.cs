@@ -8,8 +8,8 @@ namespace Ocf.Grpc;
 internal static class Statuses
 {
     /// <summary>
-    /// The length limit of a status message. It travels in a header, and a client drops a status that quotes too long a
-    /// field.
+    /// The maximum length of a status message. The message travels in an HTTP header and may quote a field of the
+    /// request, and a client drops a status that is too long.
     /// </summary>
     private const int MaxDetail = 600;
 
@@ -17,8 +17,8 @@ internal static class Statuses
         new(new Status(code, string.Concat(why.EnumerateRunes().Take(MaxDetail))));
 
     /// <summary>
-    /// Returns <c>Unavailable</c> with a trailer which says that nothing was changed. A library reports a broken
-    /// connection with the same code, and after that a change is in doubt.
+    /// Returns <c>Unavailable</c> with a trailer which says that nothing was changed. The trailer is needed because
+    /// gRPC libraries report a broken connection with the same code, and then a change may or may not have been made.
     /// </summary>
     public static RpcException Unchanged(string why) =>
         new(new Status(StatusCode.Unavailable, why), new Metadata { { "ocf-unchanged", "true" } });

@@ -20,6 +20,7 @@ internal sealed class TlsListener(
     /// </summary>
     private const int MaxPerClass = 96, MaxPerCertificate = 32, MaxHandshakes = 128;
 
+    /// <summary>Linux's <c>IPPROTO_TCP</c> and <c>TCP_USER_TIMEOUT</c>, for <c>setsockopt</c>.</summary>
     private const int TcpLevel = 6, TcpUserTimeout = 18;
 
     private static readonly TimeSpan ReloadInterval = TimeSpan.FromSeconds(2);
@@ -71,6 +72,7 @@ internal sealed class TlsListener(
         }
     }
 
+    /// <summary>Handles a new TCP connection before its TLS handshake, and limits the pending handshakes.</summary>
     private async Task AcceptAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         // Set TCP_USER_TIMEOUT, because Kestrel may stop reading while it cannot write, and silence would then go
@@ -81,8 +83,12 @@ internal sealed class TlsListener(
         {
             _handshakes.Add(connection);
             // Abort the oldest handshake, or idle connections could lock everybody out.
-            if (_handshakes is [var oldest, ..] and { Count: > MaxHandshakes } && _handshakes.Remove(oldest))
+            if (_handshakes.Count > MaxHandshakes)
+            {
+                var oldest = _handshakes[0];
+                _handshakes.RemoveAt(0);
                 oldest.Abort();
+            }
         }
 
         try
@@ -119,6 +125,7 @@ internal sealed class TlsListener(
         return client;
     }
 
+    /// <summary>Serves a connection after its TLS handshake, if the client is known and within its limits.</summary>
     private async Task ServeAsync(ConnectionContext transport, ClusterOptions node, ConnectionDelegate next)
     {
         var certificate = transport.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate;
@@ -146,10 +153,13 @@ internal sealed class TlsListener(
         }
     }
 
-    private string? WhyFull(RemoteClient client) =>
-        _admitted.Values.Count(each => each.Client == client) >= MaxPerCertificate
-            ? $"its certificate has {MaxPerCertificate} connections already"
-            : _admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerClass
-                ? $"clients with this right have {MaxPerClass} connections already"
-                : null;
+    /// <summary>Returns why a connection limit keeps the client out, or null if there is room for it.</summary>
+    private string? WhyFull(RemoteClient client)
+    {
+        if (_admitted.Values.Count(each => each.Client == client) >= MaxPerCertificate)
+            return $"its certificate has {MaxPerCertificate} connections already";
+        if (_admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerClass)
+            return $"clients with this right have {MaxPerClass} connections already";
+        return null;
+    }
 }

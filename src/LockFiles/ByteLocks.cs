@@ -21,14 +21,18 @@ internal sealed class ByteLocks
     /// </summary>
     public static string NameOf(LockInode inode) => $"{inode.Name}/bytes";
 
-    /// <summary>Locks or unlocks a range for its owner.</summary>
-    /// <param name="mode">Null unlocks.</param>
+    /// <summary>Locks a range for its owner, or unlocks it if <paramref name="mode"/> is null.</summary>
     /// <returns>False if the call may not wait and another owner has a conflicting lock.</returns>
     public async Task<bool> SetAsync(
         OpenLockFile file, LockRange range, LockMode? mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
-        var added = mode is { } wanted ? await AcquireAsync(file, range, wanted, mayWait, options, signal) : null;
-        if (mode is not null && added is null) return false;
+        Piece? added = null;
+        if (mode is { } wanted)
+        {
+            added = await AcquireAsync(file, range, wanted, mayWait, options, signal);
+            if (added is null) return false;
+        }
+
         try
         {
             await _cutting.WaitAsync(signal);
@@ -53,7 +57,7 @@ internal sealed class ByteLocks
         }
     }
 
-    /// <param name="isMeant">Selects the locks to release, given each lock's open file and owner.</param>
+    /// <summary>Releases the locks for whose open file and owner <paramref name="isMeant"/> returns true.</summary>
     public Task ReleaseAsync(Func<OpenLockFile, ulong, bool> isMeant) =>
         Task.WhenAll(_chunks.FindAll(each => isMeant(each.File, each.Range.Holder)).Select(ReleaseAsync));
 
@@ -63,6 +67,10 @@ internal sealed class ByteLocks
         return chunk.File.ReleaseAsync(chunk.Hold);
     }
 
+    /// <summary>
+    /// Removes the range <paramref name="cut"/> from a held lock: acquires the parts before and after that range as new
+    /// locks, and then releases the old one.
+    /// </summary>
     private async Task CutAsync(Piece chunk, LockRange cut, LockOptions options, CancellationToken signal)
     {
         LockRange?[] rests =
@@ -73,8 +81,8 @@ internal sealed class ByteLocks
         foreach (var range in rests.OfType<LockRange>())
         {
             if (!_chunks.Contains(chunk) || chunk.Hold.Lost.IsCancellationRequested) break;
-            if (await AcquireAsync(chunk.File, range, chunk.Hold.Mode, mayWait: true, options, signal) is not { } rest)
-                continue;
+            var rest = await AcquireAsync(chunk.File, range, chunk.Hold.Mode, mayWait: true, options, signal);
+            if (rest is null) continue;
             // Another thread may have closed the file meanwhile.
             if (_chunks.Contains(chunk)) _chunks.Add(rest);
             else await ReleaseAsync(rest);
@@ -88,11 +96,11 @@ internal sealed class ByteLocks
         OpenLockFile file, LockRange range, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
         options = options with { Range = range, Owner = $"fcntl/{range.Holder:x}" };
-        return await file.AcquireAsync(NameOf(file.Inode), mode, mayWait, options, signal) is { } hold
-            ? new Piece(file, range, hold)
-            : null;
+        var hold = await file.AcquireAsync(NameOf(file.Inode), mode, mayWait, options, signal);
+        return hold is null ? null : new Piece(file, range, hold);
     }
 
+    /// <summary>One locked range, with the open file through which it was acquired.</summary>
     private sealed record Piece(OpenLockFile File, LockRange Range, LockHold Hold)
     {
         public bool IsCutBy(LockRange other) =>

@@ -2,7 +2,10 @@ using System.Text;
 
 namespace Ocf.LockFiles;
 
-/// <summary>One request of the kernel, in version 7.31 of its protocol; see fuse(4).</summary>
+/// <summary>
+/// One request from the kernel, in version 7.31 of the FUSE protocol; see fuse(4). The properties read the header,
+/// <c>fuse_in_header</c>. The methods read the operation's arguments, at a byte offset from the end of the header.
+/// </summary>
 internal sealed class FuseRequest(byte[] bytes)
 {
     private const int HeaderLength = 40;
@@ -22,14 +25,18 @@ internal sealed class FuseRequest(byte[] bytes)
     /// <summary>The file handle, for an operation on an open file.</summary>
     public ulong Handle => Long(0);
 
-    /// <param name="at">The offset in bytes from the end of the header, as in the methods below.</param>
     public uint Word(int at) => BitConverter.ToUInt32(bytes, HeaderLength + at);
 
     public ulong Long(int at) => BitConverter.ToUInt64(bytes, HeaderLength + at);
 
     public ReadOnlySpan<byte> Rest(int at) => bytes.AsSpan(HeaderLength + at);
 
-    public string Name(int at) => TextOf(Rest(at)[..Rest(at).IndexOf((byte)0)]);
+    /// <summary>Reads a NUL-terminated file name.</summary>
+    public string Name(int at)
+    {
+        var remaining = Rest(at);
+        return TextOf(remaining[..remaining.IndexOf((byte)0)]);
+    }
 
     /// <summary>Decodes a file name, and rejects one that is not valid UTF-8.</summary>
     private static string TextOf(ReadOnlySpan<byte> text) =>

@@ -10,7 +10,10 @@ namespace Ocf.LockFiles;
 /// </summary>
 internal sealed class FuseSession(FuseDevice device)
 {
+    /// <summary>The size of <c>fuse_out_header</c>: a reply's length, error and request id.</summary>
     private const int HeaderLength = 16;
+
+    /// <summary><c>FUSE_NOTIFY_POLL</c>. A notification has the id 0, and its code in the error field.</summary>
     private const int PollNotice = 1;
 
     private readonly TaskFactory _handlers = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
@@ -27,12 +30,15 @@ internal sealed class FuseSession(FuseDevice device)
     /// <param name="answer">Handles a request. Its token is cancelled when a signal interrupts the system call.</param>
     public Task ServeAsync(Func<FuseRequest, CancellationToken, Task<byte[]>> answer)
     {
-        new Thread(() =>
+        var readerThread = new Thread(ReadRequests) { IsBackground = true };
+        readerThread.Start();
+        return _over.Task;
+
+        void ReadRequests()
         {
             while (device.Read() is { } bytes) _handlers.StartNew(() => HandleAsync(new FuseRequest(bytes), answer));
             _over.TrySetResult();
-        }) { IsBackground = true }.Start();
-        return _over.Task;
+        }
     }
 
     /// <summary>Asks the kernel to poll a file again. May be called from any thread.</summary>
@@ -40,9 +46,12 @@ internal sealed class FuseSession(FuseDevice device)
 
     private async Task HandleAsync(FuseRequest request, Func<FuseRequest, CancellationToken, Task<byte[]>> answer)
     {
+        // The argument of an interrupt is the id of the request to cancel.
         if (request.Operation == FuseOperation.Interrupt) _open.GetValueOrDefault(request.Long(0))?.Cancel();
+        // The kernel expects no reply to these operations.
         if (request.Operation is FuseOperation.Interrupt or FuseOperation.Forget or FuseOperation.ForgetMany) return;
-        using var signal = _open[request.Id] = new CancellationTokenSource();
+        using var signal = new CancellationTokenSource();
+        _open[request.Id] = signal;
         try
         {
             Send(request.Id, error: 0, await answer(request, signal.Token));
@@ -59,6 +68,7 @@ internal sealed class FuseSession(FuseDevice device)
         _open.Remove(request.Id);
     }
 
+    /// <summary>Maps an exception to an error number. Returns null for an unexpected one, which is a bug.</summary>
     private static Errno? NumberOf(Exception fault, bool isInterrupted) => fault switch
     {
         FuseError error => error.Number,

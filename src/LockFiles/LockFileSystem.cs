@@ -11,11 +11,14 @@ namespace Ocf.LockFiles;
 /// <param name="isDlmfs">Whether opening a file acquires its lock, as in the dlmfs of OCFS2.</param>
 internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bool isDlmfs, TimeSpan timeout)
 {
+    private const uint ProtocolMajor = 7, ProtocolMinor = 31;
     private const uint ServesLocks = 1 << 1 | 1 << 10; // FUSE_POSIX_LOCKS, FUSE_FLOCK_LOCKS
     private const uint PageSize = 4096;
-    private const uint Uncached = 1;
-    private const uint AccessBits = 3;
-    private const uint NonBlocking = 0x800;
+    private const uint Uncached = 1; // FOPEN_DIRECT_IO
+    private const uint AccessBits = 3; // O_ACCMODE
+    private const uint ReadOnlyAccess = 0; // O_RDONLY
+    private const uint NonBlocking = 0x800; // O_NONBLOCK
+    private const uint FlockFlag = 1; // FUSE_LK_FLOCK
 
     /// <summary>The lock modes, indexed by F_RDLCK, F_WRLCK and F_UNLCK.</summary>
     private static readonly LockMode?[] Modes = [LockMode.ProtectedRead, LockMode.Exclusive, null];
@@ -24,9 +27,15 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     private readonly Dictionary<ulong, OpenLockFile> _files = [];
     private ulong _last;
 
+    /// <summary>
+    /// Handles a request and returns the body of its reply. The offsets are those of the structures in
+    /// <c>linux/fuse.h</c>.
+    /// </summary>
     public async Task<byte[]> AnswerAsync(FuseRequest request, CancellationToken signal) => request.Operation switch
     {
-        FuseOperation.Init => Words(7, 31, 0, ServesLocks, 0, PageSize),
+        // fuse_init_out: the version, the maximum read-ahead, the flags, no background limits, and the largest write.
+        FuseOperation.Init => Words(ProtocolMajor, ProtocolMinor, 0, ServesLocks, 0, PageSize),
+        // fuse_statfs_out: all zero except for the block size and the maximum length of a name.
         FuseOperation.Statistics => [.. new byte[40], .. Words(PageSize, LockLimits.Space), .. new byte[32]],
         FuseOperation.Lookup => _tree.Lookup(request).Entry,
         FuseOperation.GetAttributes => _tree[request].Status,
@@ -49,14 +58,20 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     {
         var handle = ++_last;
         var flags = request.Word(0);
-        var file = _files[handle] = new OpenLockFile(_tree[request], _tree, session, timeout);
+        var file = new OpenLockFile(_tree[request], _tree, session, timeout);
+        _files[handle] = file;
         await _tree.CountOpensAsync(file.Inode, change: 1);
         try
         {
-            var mode = (flags & AccessBits) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
-            return !isDlmfs || await file.LockWholeAsync(mode, (flags & NonBlocking) == 0, OptionsOf(request), signal)
-                ? [.. Longs(handle), .. Words(Uncached, 0)]
-                : throw new FuseError(Errno.TextBusy);
+            if (isDlmfs)
+            {
+                var mode = (flags & AccessBits) == ReadOnlyAccess ? LockMode.ProtectedRead : LockMode.Exclusive;
+                var mayWait = (flags & NonBlocking) == 0;
+                var isLocked = await file.LockWholeAsync(mode, mayWait, OptionsOf(request), signal);
+                if (!isLocked) throw new FuseError(Errno.TextBusy);
+            }
+
+            return [.. Longs(handle), .. Words(Uncached, 0)];
         }
         catch
         {
@@ -81,12 +96,17 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     /// </summary>
     private async Task<byte[]> FindConflictAsync(FuseRequest request, CancellationToken signal)
     {
-        var (inode, (range, mode, _)) = (FileOf(request).Inode, LockOf(request));
+        var inode = FileOf(request).Inode;
+        var (range, mode, _) = LockOf(request);
         var filter = new LockFilter(Name: ByteLocks.NameOf(inode), Space: inode.Parent?.Name, Range: range);
-        var found = (await locks.FindAsync(filter, signal)).Entries
-            .Where(each => each.Mode?.Allows(mode ?? LockMode.Null) == false).MinBy(each => each.Range?.First);
-        var type = Array.IndexOf(
-            Modes, found?.Mode is null or LockMode.ProtectedRead ? found?.Mode : LockMode.Exclusive);
+        var overlapping = (await locks.FindAsync(filter, signal)).Entries;
+        var found = overlapping
+            .Where(each => each.Mode?.Allows(mode ?? LockMode.Null) == false)
+            .MinBy(each => each.Range?.First);
+
+        // No conflict is reported as F_UNLCK, and any mode other than a read lock as F_WRLCK.
+        var reportedMode = found?.Mode is null or LockMode.ProtectedRead ? found?.Mode : LockMode.Exclusive;
+        var type = Array.IndexOf(Modes, reportedMode);
         return [.. Longs(found?.Range?.First ?? 0, found?.Range?.Last ?? long.MaxValue), .. Words((uint)type, 0)];
     }
 
@@ -112,14 +132,22 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
         return [];
     }
 
+    /// <summary>Returns the request's open file. Fails with <c>EIO</c> if one of its locks was lost.</summary>
     private OpenLockFile FileOf(FuseRequest request) =>
         _files[request.Handle] is { IsLost: false } file ? file : throw new FuseError(Errno.InputOutput);
 
-    /// <summary>Reads <c>fuse_lk_in</c>. The kernel scrambles owners with a random key of each mount.</summary>
-    private static (LockRange Range, LockMode? Mode, bool IsFlock) LockOf(FuseRequest request) => (
-        new LockRange(request.Long(16), request.Long(24), Holder: request.Long(8)),
-        request.Word(32) < Modes.Length ? Modes[request.Word(32)] : throw new FuseError(Errno.Invalid),
-        (request.Word(40) & 1) != 0);
+    /// <summary>
+    /// Parses <c>fuse_lk_in</c>. The kernel scrambles owner ids with a random key for each mount, so owners on
+    /// different nodes get different ids.
+    /// </summary>
+    private static (LockRange Range, LockMode? Mode, bool IsFlock) LockOf(FuseRequest request)
+    {
+        var range = new LockRange(request.Long(16), request.Long(24), Holder: request.Long(8));
+        var lockType = request.Word(32);
+        if (lockType >= Modes.Length) throw new FuseError(Errno.Invalid);
+        var isFlock = (request.Word(40) & FlockFlag) != 0;
+        return (range, Modes[lockType], isFlock);
+    }
 
     private static LockOptions OptionsOf(FuseRequest request) => new() { Program = $"process {request.Process}" };
 }

@@ -6,9 +6,9 @@ namespace Ocf.LockFiles;
 /// <summary>A file, which stands for a lock, or a folder, which stands for a lockspace.</summary>
 internal sealed class LockInode(ulong number, string name, LockInode? parent, uint mode)
 {
-    public const uint TypeBits = 0xf000;
-    public const uint Folder = 0x4000;
-    public const uint File = 0x8000;
+    public const uint TypeBits = 0xf000; // S_IFMT
+    public const uint Folder = 0x4000; // S_IFDIR
+    public const uint File = 0x8000; // S_IFREG
 
     public ulong Number => number;
 
@@ -17,6 +17,7 @@ internal sealed class LockInode(ulong number, string name, LockInode? parent, ui
 
     public LockInode? Parent => parent;
 
+    /// <summary>The file type and permission bits, as in <c>st_mode</c>.</summary>
     public uint Mode { get; set; } = mode;
 
     public uint User { get; set; }
@@ -36,12 +37,12 @@ internal sealed class LockInode(ulong number, string name, LockInode? parent, ui
 
     public ByteLocks Bytes { get; } = new();
 
-    /// <summary><c>fuse_attr_out</c>, which the kernel does not cache.</summary>
+    /// <summary>The encoded <c>fuse_attr_out</c>. Its validity is zero, so the kernel does not cache it.</summary>
     public byte[] Status => [.. Longs(0, 0), .. Attributes];
 
-    /// <summary><c>fuse_entry_out</c>, which the kernel does not cache.</summary>
+    /// <summary>The encoded <c>fuse_entry_out</c>. Its validity is zero, so the kernel does not cache it.</summary>
     public byte[] Entry => [.. Longs(number, 0, 0, 0, 0), .. Attributes];
 
-    /// <summary><c>fuse_attr</c>: without a size and times, and with one link.</summary>
+    /// <summary>The encoded <c>fuse_attr</c>, with a size and times of zero, and a link count of one.</summary>
     private byte[] Attributes => [.. Longs(number, 0, 0, 0, 0, 0), .. Words(0, 0, 0, Mode, 1, User, Group, 0, 0, 0)];
 }

@@ -12,7 +12,7 @@ namespace Ocf.LockFiles;
 internal sealed class LockTree(ClusterLocks locks)
 {
     private const ulong Root = 1;
-    private const uint RootMode = LockInode.Folder | 0b111_101_101;
+    private const uint RootMode = LockInode.Folder | 0b111_101_101; // rwxr-xr-x
 
     private readonly Dictionary<ulong, LockInode> _inodes =
         new() { [Root] = new LockInode(Root, name: "", parent: null, RootMode) };
@@ -31,7 +31,13 @@ internal sealed class LockTree(ClusterLocks locks)
         if (folder.Space is { Lost.IsCancellationRequested: false } open) return open;
         var space = await locks.TryOpenSpaceAsync(folder.Name, cancellation: signal)
             ?? await locks.OpenSpaceAsync(folder.Name, cancellation: signal);
-        if (folder.Space is not { Lost.IsCancellationRequested: false } faster) return folder.Space = space;
+        // Another request may have opened the lockspace during the awaits above.
+        if (folder.Space is not { Lost.IsCancellationRequested: false } faster)
+        {
+            folder.Space = space;
+            return space;
+        }
+
         await space.DisposeAsync();
         return faster;
     }
@@ -41,15 +47,19 @@ internal sealed class LockTree(ClusterLocks locks)
         var parent = this[request];
         var isFolder = request.Operation == FuseOperation.MakeFolder;
         var mode = request.Word(0) | (isFolder ? LockInode.Folder : 0);
+        // The name follows fuse_mkdir_in, of 8 bytes, or fuse_mknod_in, of 16.
         var name = request.Name(isFolder ? 8 : 16);
-        if (isFolder ? parent.Number != Root : (mode & LockInode.TypeBits) != LockInode.File)
-            throw new FuseError(Errno.NotPermitted);
+        // Lockspaces do not nest, and only regular files can stand for locks.
+        var isPermitted = isFolder ? parent.Number == Root : (mode & LockInode.TypeBits) == LockInode.File;
+        if (!isPermitted) throw new FuseError(Errno.NotPermitted);
         if (name.StartsWith('$') || name.Any(char.IsControl)) throw new FuseError(Errno.Invalid);
         if (Encoding.UTF8.GetByteCount(name) > LockLimits.Space) throw new FuseError(Errno.NameTooLong);
         if (_inodes.Count >= LockLimits.OnNode) throw new FuseError(Errno.NoSpace);
-        var inode = new LockInode(++_last, name, parent, mode) { User = request.User, Group = request.Group };
+        _last++;
+        var inode = new LockInode(_last, name, parent, mode) { User = request.User, Group = request.Group };
         if (isFolder) await SpaceOfAsync(inode, signal);
-        _inodes[inode.Number] = parent.Children[name] = inode;
+        parent.Children[name] = inode;
+        _inodes[inode.Number] = inode;
         return inode.Entry;
     }
 
@@ -59,6 +69,7 @@ internal sealed class LockTree(ClusterLocks locks)
         if (inode.Children.Count > 0) throw new FuseError(Errno.NotEmpty);
         if (inode is { Space: not null, Opens: > 0 }) throw new FuseError(Errno.Busy);
         this[request].Children.Remove(inode.Name);
+        // Frees the inode now, unless it is still open.
         await CountOpensAsync(inode, change: 0);
         return [];
     }
@@ -67,9 +78,12 @@ internal sealed class LockTree(ClusterLocks locks)
     public async Task CountOpensAsync(LockInode inode, int change)
     {
         for (var each = inode; each is not null; each = each.Parent) each.Opens += change;
-        if (inode.Opens > 0 || inode.Parent?.Children.GetValueOrDefault(inode.Name) == inode) return;
+        if (inode.Opens > 0) return;
+        var isStillListed = inode.Parent?.Children.GetValueOrDefault(inode.Name) == inode;
+        if (isStillListed) return;
         _inodes.Remove(inode.Number);
-        if (((IAsyncDisposable?)inode.Space ?? inode.Keeper) is { } held) await held.DisposeAsync();
+        var held = (IAsyncDisposable?)inode.Space ?? inode.Keeper;
+        if (held is not null) await held.DisposeAsync();
     }
 
     /// <summary>
@@ -77,11 +91,14 @@ internal sealed class LockTree(ClusterLocks locks)
     /// </summary>
     public byte[] SetAttributes(FuseRequest request)
     {
+        const uint modeIsValid = 1, userIsValid = 2, groupIsValid = 4;
+        const int modeOffset = 68, userOffset = 76, groupOffset = 80;
         var inode = this[request];
         var given = request.Word(0);
-        if ((given & 1) != 0) inode.Mode = inode.Mode & LockInode.TypeBits | request.Word(68) & ~LockInode.TypeBits;
-        if ((given & 2) != 0) inode.User = request.Word(76);
-        if ((given & 4) != 0) inode.Group = request.Word(80);
+        if ((given & modeIsValid) != 0)
+            inode.Mode = (inode.Mode & LockInode.TypeBits) | (request.Word(modeOffset) & ~LockInode.TypeBits);
+        if ((given & userIsValid) != 0) inode.User = request.Word(userOffset);
+        if ((given & groupIsValid) != 0) inode.Group = request.Word(groupOffset);
         return inode.Status;
     }
 
@@ -98,8 +115,8 @@ internal sealed class LockTree(ClusterLocks locks)
         foreach (var child in children.OrderBy(each => each.Number))
         {
             var name = Encoding.UTF8.GetBytes(child.Name);
-            var type = child.Mode >> 12;
-            var padding = new byte[-name.Length & 7];
+            var type = child.Mode >> 12; // The file type bits of the mode are the entry's DT_ value.
+            var padding = new byte[-name.Length & 7]; // Entries are aligned to 8 bytes.
             byte[] one = [.. Longs(child.Number, child.Number), .. Words((uint)name.Length, type), .. name, .. padding];
             if (all.Count + one.Length > room) break;
             all.AddRange(one);

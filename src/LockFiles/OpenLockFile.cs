@@ -15,6 +15,8 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
 
     // The whole-file lock, acquired by flock or by the open itself.
     private LockHold? _whole;
+
+    // The kernel's handle from the last poll, or zero if the file was never polled.
     private ulong _poller;
 
     public LockInode Inode => inode;
@@ -22,7 +24,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     /// <summary>Whether the node ended while this file held a lock. All calls fail from then on, as on NFS.</summary>
     public bool IsLost => _holds.Any(hold => hold.Lost.IsCancellationRequested);
 
-    /// <returns>Null if the call may not wait, and others have the lock.</returns>
+    /// <summary>Acquires a cluster lock. Returns null if the call may not wait, and others have the lock.</summary>
     public async Task<LockHold?> AcquireAsync(
         string name, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
@@ -48,17 +50,22 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     }
 
     /// <summary>
-    /// Locks or unlocks the whole file. As with flock(2), a change of mode releases the old lock first.
+    /// Locks the whole file, or unlocks it if <paramref name="mode"/> is null. As with flock(2), a change of mode
+    /// releases the old lock first.
     /// </summary>
-    /// <param name="mode">Null unlocks.</param>
     /// <returns>False if the call may not wait, and others have the lock.</returns>
     public async Task<bool> LockWholeAsync(LockMode? mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
         if (_whole?.Mode == mode) return true;
-        await ReleaseAsync(Interlocked.Exchange(ref _whole, null));
+        var previous = Interlocked.Exchange(ref _whole, null);
+        await ReleaseAsync(previous);
         if (mode is not { } wanted) return true;
-        if (await AcquireAsync(inode.Name, wanted, mayWait, options, signal) is not { } hold) return false;
-        await ReleaseAsync(Interlocked.Exchange(ref _whole, hold)); // Another thread may have locked meanwhile.
+        var hold = await AcquireAsync(inode.Name, wanted, mayWait, options, signal);
+        if (hold is null) return false;
+
+        // Another thread may have locked the file meanwhile.
+        var replaced = Interlocked.Exchange(ref _whole, hold);
+        await ReleaseAsync(replaced);
         return true;
     }
 
@@ -82,6 +89,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
         if (offset + (ulong)bytes.Length > LockLimits.Value) throw new FuseError(Errno.NoSpace);
         var before = hold.ValueBytes.ToArray();
         Array.Resize(ref before, (int)offset);
+        // A lock's value lasts only while somebody holds the lock, so hold it in mode Null beyond the file's closing.
         if (inode.Keeper is not { Lost.IsCancellationRequested: false })
         {
             var space = await tree.SpaceOfAsync(inode.Parent, signal);
@@ -97,11 +105,14 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     public byte[] Poll(ulong poller)
     {
         Interlocked.Exchange(ref _poller, poller);
-        return Words(IsLost ? PollError : _holds.Any(hold => hold.Wanted.IsCancellationRequested) ? PollIn : 0, 0);
+        if (IsLost) return Words(PollError, 0);
+        var isBlockingOthers = _holds.Any(hold => hold.Wanted.IsCancellationRequested);
+        return Words(isBlockingOthers ? PollIn : 0, 0);
     }
 
     private void Wake()
     {
-        if (Interlocked.Read(ref _poller) is not 0 and var poller) session.Wake(poller);
+        var poller = Interlocked.Read(ref _poller);
+        if (poller != 0) session.Wake(poller);
     }
 }

@@ -46,6 +46,7 @@ internal sealed class JobChannel(Group group, MpiJob job)
     public Task SendAsync(JobMessage message, CancellationToken stop)
     {
         var sender = group.Own ?? throw new InvalidOperationException("only a member can send");
+        // The layout is nonce, authentication tag, ciphertext. The sender's id is the associated data.
         var plain = message.Encode();
         var bytes = new byte[HeaderSize + plain.Length];
         RandomNumberGenerator.Fill(bytes.AsSpan(..NonceSize));

@@ -10,8 +10,10 @@ internal sealed record JobMessage(JobMessageKind Kind, int Rank = 0, int Code = 
     private const int DataAt = 9;
 
     public static JobMessage Decode(byte[] bytes) => new(
-        (JobMessageKind)bytes[0], BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(RankAt)),
-        BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(CodeAt)), bytes.AsMemory(DataAt));
+        Kind: (JobMessageKind)bytes[0],
+        Rank: BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(RankAt)),
+        Code: BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(CodeAt)),
+        Data: bytes.AsMemory(DataAt));
 
     public byte[] Encode()
     {

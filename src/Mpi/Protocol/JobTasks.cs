@@ -1,7 +1,8 @@
 namespace Ocf.Mpi;
 
 /// <summary>
-/// Runs the concurrent tasks of a runner or proxy. The first exception in any of them ends the whole.
+/// Runs the concurrent tasks of a job's runner or proxy. The first exception in any of them fails
+/// <see cref="Completion"/>.
 /// </summary>
 internal sealed class JobTasks : IDisposable
 {

@@ -10,12 +10,17 @@ namespace Ocf.Mpi;
 /// Describes an MPI job. <c>ocf mpi run</c> holds it as an entry in the replicated state while it runs. The entry also
 /// authorises the job, because only administrators may write or read entries under its key.
 /// </summary>
+/// <param name="Id">The random name of the job, which is part of its key and of its group's name.</param>
 /// <param name="Runner">The member id of <c>ocf mpi run</c> in the job's group.</param>
 /// <param name="Secret">The encryption key for the job's messages.</param>
+/// <param name="Size">The number of ranks.</param>
 /// <param name="Hosts">The nodes to which the ranks are assigned round-robin.</param>
+/// <param name="Command">What each rank runs.</param>
 internal sealed record MpiJob(string Id, string Runner, byte[] Secret, int Size, MpiHost[] Hosts, RankCommand Command)
 {
     public const int MaxRanks = 1024;
+
+    /// <summary>The key prefixes of the state entries of running jobs, and of the nodes' launchers.</summary>
     public const string Jobs = ClusterEntry.Prefix + "mpi/jobs/";
     public const string Launchers = ClusterEntry.Prefix + "mpi/launchers/";
 

@@ -2,10 +2,16 @@ using Ocf.Client;
 
 namespace Ocf.Mpi;
 
-/// <summary>Detects what a job's group cannot report: a frozen node, or a whole job within a minority.</summary>
+/// <summary>
+/// Detects two failures that an MPI job's process group cannot report: the local node is frozen, or the whole job is in
+/// a partition without quorum.
+/// </summary>
 internal static class QuorumProbe
 {
-    /// <summary>Probes are counted, not timed, so that a job survives Ctrl-Z.</summary>
+    /// <summary>
+    /// The failed probes in a row that end the job. Counting them, instead of measuring time, lets a job survive being
+    /// suspended with Ctrl-Z.
+    /// </summary>
     private const int MaxMisses = 20;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -17,11 +23,13 @@ internal static class QuorumProbe
     public static async Task WatchAsync(Cluster cluster, CancellationToken stop)
     {
         var probe = cluster.GetMembershipAsync(stop);
-        for (var misses = 0; misses < MaxMisses; misses++)
+        var misses = 0;
+        while (misses < MaxMisses)
         {
             await Task.Delay(Interval, stop);
+            misses++;
             if (!probe.IsCompleted) continue;
-            if (probe is { IsCompletedSuccessfully: true, Result.IsQuorate: true }) misses = -1;
+            if (probe is { IsCompletedSuccessfully: true, Result.IsQuorate: true }) misses = 0;
             probe = cluster.GetMembershipAsync(stop);
         }
 

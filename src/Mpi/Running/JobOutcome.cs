@@ -24,13 +24,18 @@ internal sealed class JobOutcome(MpiJob job)
 
     public bool IsKnown => HasFailed || _exited == job.Size;
 
-    /// <summary>May be called on any thread.</summary>
+    /// <summary>Records a failure of the job. May be called on any thread.</summary>
     public void Fail(int code, string reason) => _failures.Enqueue((code, reason));
 
-    public int ExitCodeOrThrow() => _failures.TryPeek(out var first)
-        ? throw new CommandFailure(
-            first.Code, $"the job was ended: {string.Join("; ", _failures.Select(each => each.Reason))}")
-        : _codes;
+    /// <summary>
+    /// Returns the bitwise OR of the ranks' exit codes. If the job has failed, throws with the first failure's code.
+    /// </summary>
+    public int ExitCodeOrThrow()
+    {
+        if (!_failures.TryPeek(out var first)) return _codes;
+        var reasons = string.Join("; ", _failures.Select(each => each.Reason));
+        throw new CommandFailure(first.Code, $"the job was ended: {reasons}");
+    }
 
     public void OnMessage(JobMessage message)
     {
@@ -38,6 +43,7 @@ internal sealed class JobOutcome(MpiJob job)
         if (kind == JobMessageKind.Initialized) _usesMpi = true;
         if (kind == JobMessageKind.Finalized) _finalized.Add(rank);
         if (kind == JobMessageKind.Failed) FailRank(rank, code, Encoding.UTF8.GetString(data.Span));
+        // A waitpid status has the signal in its lowest 7 bits, and the exit code in its second byte.
         if (kind == JobMessageKind.Exited) OnExited(rank, signal: code & 0x7f, code: code >> 8);
         // The other ranks would wait for ever for one that exited early, even if it exited before they initialized MPI.
         if (_usesMpi && _earlyExit is { } early)

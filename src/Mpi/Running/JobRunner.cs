@@ -35,8 +35,10 @@ internal sealed class JobRunner
         _awaitedNodes = [.. job.Hosts.Select(host => host.Node)];
     }
 
-    /// <param name="late">Cancelled when the job should have started.</param>
-    /// <param name="removed">Cancelled when the job's entry is gone.</param>
+    /// <summary>
+    /// Runs the job and returns its exit code. <paramref name="late"/> is cancelled when the time to start is up, and
+    /// <paramref name="removed"/> when the job's entry is gone.
+    /// </summary>
     public async Task<int> RunAsync(
         Cluster cluster, CancellationToken late, CancellationToken removed, CancellationToken stop)
     {
@@ -67,7 +69,8 @@ internal sealed class JobRunner
 
     private void OnLate()
     {
-        if (_awaitedNodes is not [_, ..] nodes) return;
+        var nodes = _awaitedNodes;
+        if (nodes.Length == 0) return;
         _outcome.Fail(
             ExitCode.Timeout,
             $"it did not start in time on {string.Join(", ", nodes)}; see 'journalctl -u ocf-mpi' there");
@@ -87,6 +90,7 @@ internal sealed class JobRunner
         }
     }
 
+    /// <summary>Answers a request to join the group: admits one proxy for each node, and refuses the rest.</summary>
     private void OnApplication(GroupMember applicant)
     {
         // Bind the ticket to its first user, because others can copy it afterwards. That user may apply again after a

@@ -11,8 +11,8 @@ namespace Ocf.Mpi;
 internal sealed class JobStreams(JobChannel channel)
 {
     /// <summary>
-    /// A chunk of input fits in one part of a group message. The node refuses a longer message if its sender is
-    /// suspended.
+    /// The size of a chunk of standard input. It fits in one part of a group message, because the node refuses a
+    /// message of several parts if its sender is suspended.
     /// </summary>
     private const int InputChunk = 30 << 10;
 
@@ -37,6 +37,7 @@ internal sealed class JobStreams(JobChannel channel)
         }
     }
 
+    /// <summary>Sends standard input to rank 0 one chunk at a time. An empty chunk marks the end.</summary>
     public async Task SendInputAsync(CancellationToken ending)
     {
         var buffer = new byte[InputChunk];
@@ -58,11 +59,13 @@ internal sealed class JobStreams(JobChannel channel)
     {
         // If the caller closed descriptor 0, the runtime has reused the number, which shows as FD_CLOEXEC.
         const int getDescriptorFlags = 1;
-        if (Libc.SetFlags(descriptor: 0, getDescriptorFlags, flags: 0) != 0) return 0;
+        var flagsOfInput = Libc.SetFlags(descriptor: 0, getDescriptorFlags, flags: 0); // fcntl(0, F_GETFD)
+        if (flagsOfInput != 0) return 0;
         while (true)
         {
             var count = (int)Libc.Read(descriptor: 0, buffer, (nuint)buffer.Length);
-            if (count >= 0 || !WaitToRetry(descriptor: 0, Libc.Readable)) return Math.Max(count, 0);
+            if (count >= 0) return count;
+            if (!WaitToRetry(descriptor: 0, Libc.Readable)) return 0;
         }
     }
 
@@ -79,6 +82,9 @@ internal sealed class JobStreams(JobChannel channel)
         }
     }
 
+    /// <summary>
+    /// After a failed system call, waits until the descriptor is ready. Returns false if the error is permanent.
+    /// </summary>
     private static bool WaitToRetry(int descriptor, short wanted)
     {
         if (Marshal.GetLastPInvokeError() is not (Libc.Interrupted or Libc.TryAgain)) return false;

@@ -21,7 +21,7 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
         starting.CancelAfter(timeout);
         var hosts = await FindHostsAsync(cluster, starting.Token);
         var size = ranks ?? hosts.Length;
-        // Nobody can guess the name, so this is the first member and sets the rules.
+        // Nobody can guess the group's name, so this process is its first member and sets its rules.
         var id = RandomNumberGenerator.GetHexString(24, lowercase: true);
         await using var group = await JobChannel.JoinAsync(cluster, id, ticket: "", starting.Token);
         var first = await group.ReadAsync(starting.Token).OfType<GroupMembers>()
@@ -37,8 +37,10 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
     private async Task<MpiHost[]> FindHostsAsync(Cluster cluster, CancellationToken stop)
     {
         var launchers = (await cluster.State.ListAsync(MpiJob.Launchers, stop)).ToLookup(each => each.Holder);
-        string[] members = [.. (await cluster.GetMembershipAsync(stop)).Members.Select(each => each.Name).Order()];
-        string[] chosen = [.. nodes?.Select(node => NodeName.AsIn(members, node)) ?? members.Where(launchers.Contains)];
+        var membership = await cluster.GetMembershipAsync(stop);
+        string[] members = [.. membership.Members.Select(each => each.Name).Order()];
+        var requested = nodes?.Select(node => NodeName.AsIn(members, node));
+        string[] chosen = [.. requested ?? members.Where(launchers.Contains)];
         if (chosen is [])
             throw new CommandFailure(ExitCode.Unavailable, $"MPI is off; on each node that may run ranks, {Remedy}");
         if (chosen.Distinct().Count() < chosen.Length)

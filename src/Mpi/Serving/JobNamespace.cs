@@ -10,7 +10,10 @@ namespace Ocf.Mpi;
 /// </summary>
 internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDisposable
 {
-    /// <summary>Unmounts must propagate, or the job would keep a resource's file system mounted.</summary>
+    /// <summary>
+    /// The command that creates the namespaces. Unmounts must propagate into them, or the job would keep a resource's
+    /// file system mounted.
+    /// </summary>
     private static readonly string[] Unshare =
         ["/usr/bin/env", "unshare", "--pid", "--ipc", "--kill-child", "--mount-proc", "--propagation=slave"];
 
@@ -18,13 +21,14 @@ internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDispos
     /// Whether unmounts propagate into a job's namespace, which needs the root mount to be shared or a slave.
     /// </summary>
     public static bool SeesUnmounts => File.ReadLines("/proc/self/mountinfo")
-        .Any(line => line.Split(' ')[4] == "/" && (line.Contains(" shared:") || line.Contains(" master:")));
+        .Any(line => IsRootMount(line) && (line.Contains(" shared:") || line.Contains(" master:")));
 
     /// <summary>Fails if no job could start on this machine.</summary>
     public static void Check(RankUser user)
     {
         if (Libc.EffectiveUser() != 0)
             throw new CommandFailure(ExitCode.Unavailable, $"only root can start ranks as {user.Name}; use sudo");
+        // Run a trivial command with the same tools that start a rank.
         if (ChildProcess.Run([.. Unshare, .. user.Wrapper, "env", "-S", "true"]) != 0)
             throw new CommandFailure(
                 ExitCode.Unavailable, "ranks need util-linux, GNU coreutils, and the right to create namespaces");
@@ -47,4 +51,7 @@ internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDispos
         unshare.Kill();
         input.Dispose();
     }
+
+    /// <summary>Tests a line of <c>mountinfo</c>, whose fifth field is the mount point.</summary>
+    private static bool IsRootMount(string line) => line.Split(' ')[4] == "/";
 }

@@ -18,9 +18,10 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
     private readonly List<Task> _outputs = [];
     private volatile bool _isStopping;
 
-    /// <param name="launcher">
-    /// The input from the launcher. It has the job on one line, and ends when the launcher does.
-    /// </param>
+    /// <summary>
+    /// Runs a proxy, which must be process 1 of its namespace. <paramref name="launcher"/> is the input from the
+    /// launcher: it has the job on one line, and ends when the launcher does.
+    /// </summary>
     public static async Task RunAsync(Cluster cluster, string node, RankUser user, TextReader launcher)
     {
         if (Environment.ProcessId != 1 || MpiJob.Parse(launcher.ReadLine() ?? "") is not { } job)
@@ -89,7 +90,8 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         catch (IOException fault)
         {
             var why = Encoding.UTF8.GetBytes($"could not be started: {fault.Message}");
-            var failure = new JobMessage(JobMessageKind.Failed, numbers[_ranks.Count], ExitCode.Unavailable, why);
+            var failedRank = numbers[_ranks.Count];
+            var failure = new JobMessage(JobMessageKind.Failed, failedRank, ExitCode.Unavailable, why);
             tasks.Start(ending => channel.SendAsync(failure, ending));
         }
 
@@ -98,9 +100,10 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
             tasks.Start(ending => ServeAsync(rank, ending));
             tasks.Start(ending =>
             {
-                _outputs.Add(
-                    Task.WhenAll(ForwardAsync(rank, descriptor: 1, ending), ForwardAsync(rank, descriptor: 2, ending)));
-                return _outputs[^1];
+                var forwarding = Task.WhenAll(
+                    ForwardAsync(rank, descriptor: 1, ending), ForwardAsync(rank, descriptor: 2, ending));
+                _outputs.Add(forwarding);
+                return forwarding;
             });
         }
 
@@ -112,7 +115,8 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         // The rank's last command, such as an abort, is reported before its exit.
         await new PmiSession(rank, job, channel, _exchange).ServeAsync(ending);
         var status = await rank.Exit;
-        if (!_isStopping || status != Libc.Kill)
+        var wasKilledByProxy = _isStopping && status == Libc.Kill;
+        if (!wasKilledByProxy)
             await channel.SendAsync(new(JobMessageKind.Exited, rank.Rank, status), ending);
     }
 

@@ -51,7 +51,11 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
         {
             await foreach (var update in cluster.State.WatchAsync(MpiJob.Jobs, hold.Lost))
             {
-                End(update.IsWhole ? _jobs.Keys.Except(update.Entries.Select(each => each.Key)) : update.Removed);
+                // A snapshot lists no removals, so the jobs that it lacks have ended.
+                var endedKeys = update.IsWhole
+                    ? _jobs.Keys.Except(update.Entries.Select(each => each.Key))
+                    : update.Removed;
+                End(endedKeys);
                 foreach (var entry in update.Entries) Start(entry, new MpiHost(node, hold.Token));
             }
         }
@@ -61,6 +65,7 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
         }
     }
 
+    /// <summary>Starts a proxy if a client holds the job's entry, and the job names this launcher.</summary>
     private void Start(Entry entry, MpiHost self)
     {
         if (entry.Holder == "" || _jobs.ContainsKey(entry.Key)) return;
@@ -80,6 +85,7 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
         }
     }
 
+    /// <summary>Logs a line, unless it repeats the previous one.</summary>
     private void Log(string line)
     {
         if (line != _lastLine) terminal.Error.WriteLine($"ocf: {line}");

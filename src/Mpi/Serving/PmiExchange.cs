@@ -4,9 +4,9 @@ using System.Text;
 namespace Ocf.Mpi;
 
 /// <summary>
-/// Implements PMI's key-value space and barrier with the agreed message order of the job's group. Once a proxy has seen
-/// all ranks enter the barrier, it has also seen all their puts. A named cluster barrier is not used, because any
-/// client could enter it.
+/// Implements the key-value space and the barrier of PMI, MPI's process management interface. It relies on the total
+/// order of the group's messages: once a proxy has seen all ranks enter the barrier, it has also seen all their puts. A
+/// named cluster barrier is not used, because any client could enter it.
 /// </summary>
 internal sealed class PmiExchange(JobChannel channel, MpiJob job)
 {
@@ -41,7 +41,11 @@ internal sealed class PmiExchange(JobChannel channel, MpiJob job)
     public void OnBarrierEntered()
     {
         _entered = (_entered + 1) % job.Size;
-        if (_entered == 0) Interlocked.Exchange(ref _release, NewGeneration()).SetResult();
+        if (_entered != 0) return;
+
+        // All ranks have entered. Release them, and prepare the next barrier.
+        var completedBarrier = Interlocked.Exchange(ref _release, NewGeneration());
+        completedBarrier.SetResult();
     }
 
     private static TaskCompletionSource NewGeneration() => new(TaskCreationOptions.RunContinuationsAsynchronously);

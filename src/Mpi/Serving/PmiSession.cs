@@ -3,7 +3,10 @@ using System.Text;
 
 namespace Ocf.Mpi;
 
-/// <summary>Serves PMI-1 to one rank: lines of <c>name=value</c> words, each answered before the next.</summary>
+/// <summary>
+/// Serves version 1 of PMI, MPI's process management interface, to one rank. Each command is a line of
+/// <c>name=value</c> words, and is answered before the next is read.
+/// </summary>
 internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channel, PmiExchange exchange)
 {
     private const int MaxLine = 2048;
@@ -34,8 +37,13 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
         }
     }
 
-    private static string? Field(string line, string name) => line.Split(' ')
-        .FirstOrDefault(word => word.StartsWith($"{name}=", StringComparison.Ordinal))?[(name.Length + 1)..];
+    /// <summary>Returns the value of the word <c>name=value</c> in a line, or null if there is none.</summary>
+    private static string? Field(string line, string name)
+    {
+        var prefix = $"{name}=";
+        var match = line.Split(' ').FirstOrDefault(word => word.StartsWith(prefix, StringComparison.Ordinal));
+        return match?[prefix.Length..];
+    }
 
     /// <summary>Handles one PMI command. Returns the answer, or null if none is to be sent.</summary>
     private async Task<string?> AnswerAsync(string line, CancellationToken ending)
@@ -61,7 +69,8 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
                     ? $"get_result rc=0 msg=success value={value}"
                     : "get_result rc=-1 msg=key_not_found value=unknown";
             case "barrier_in":
-                await await Task.WhenAny(exchange.EnterBarrierAsync(ending), rank.Exit);
+                var firstCompleted = await Task.WhenAny(exchange.EnterBarrierAsync(ending), rank.Exit);
+                await firstCompleted; // Rethrows its exception, if any.
                 return rank.Exit.IsCompleted ? null : "barrier_out";
             case "finalize":
                 await channel.SendAsync(new(JobMessageKind.Finalized, rank.Rank), ending);
@@ -110,16 +119,17 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
     private Task FailAsync(int code, string what, CancellationToken ending) =>
         channel.SendAsync(new(JobMessageKind.Failed, rank.Rank, code, Encoding.UTF8.GetBytes(what)), ending);
 
-    /// <summary>Null at the end.</summary>
+    /// <summary>Reads the rank's next line. Returns null once the rank has closed the socket.</summary>
     private async Task<string?> ReadLineAsync(CancellationToken ending)
     {
-        int length;
-        while ((length = _buffer.AsSpan(.._buffered).IndexOf((byte)'\n')) < 0)
+        var length = FindNewline();
+        while (length < 0)
         {
             if (_buffered == MaxLine) throw new InvalidDataException($"sent a PMI line of over {MaxLine} bytes");
             var count = await rank.Pmi.ReceiveAsync(_buffer.AsMemory(_buffered), ending);
             if (count == 0) return null;
             _buffered += count;
+            length = FindNewline();
         }
 
         var line = Encoding.Latin1.GetString(_buffer, 0, length);
@@ -127,4 +137,6 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
         _buffer.AsSpan(length + 1, _buffered).CopyTo(_buffer);
         return line;
     }
+
+    private int FindNewline() => _buffer.AsSpan(.._buffered).IndexOf((byte)'\n');
 }
