@@ -32,21 +32,22 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <summary>Marks an <c>nvpair</c> as having no effect in one of the places where it would apply.</summary>
     public void Override(CibElement pair) => _overridden.Add(pair);
 
-    /// <param name="source">See <see cref="ElementOf"/>.</param>
+    /// <summary>Adds a remark at the line of its source, or at the start of the CIB if that is unknown.</summary>
+    /// <param name="source">An element, its id, or an object read from it. See <see cref="ElementOf"/>.</param>
     public void Add(object? source, ImportImpact impact, string what) =>
         Add(file, (ElementOf(source) ?? tree.Root).Line, impact, what);
 
     public void Add(CorosyncSection section, string key, ImportImpact impact, string what) =>
         Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, what);
 
-    /// <summary>See <see cref="ImportRemark.IsInherited"/>.</summary>
+    /// <summary>Adds a remark about a weakness that the Pacemaker cluster has too.</summary>
     public void Inherit(object source, ImportImpact impact, string what)
     {
         Add(source, impact, what);
         _remarks[^1] = _remarks[^1] with { IsInherited = true };
     }
 
-    /// <summary>See <see cref="ImportRemark.IsAssumption"/>.</summary>
+    /// <summary>Adds a remark about a value that the files lack and that the import has guessed.</summary>
     public void Assume(object? source, ImportImpact impact, string what)
     {
         Add(source, impact, what);
@@ -70,7 +71,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     }
 
     /// <summary>Reports every setting that was not consumed.</summary>
-    /// <returns>All remarks, the most severe first.</returns>
+    /// <returns>All remarks, the most severe first. At equal impact, those about the CIB come first.</returns>
     public List<ImportRemark> Close(IEnumerable<CorosyncSection> sections)
     {
         Audit(tree.Root, ImportImpact.Operation);
@@ -114,6 +115,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
                 Add(section, key, impact, $"{key} of '{section.Name}' is left out: {why}");
     }
 
+    /// <summary>Reports the unconsumed elements, attributes and pairs in a subtree of the CIB.</summary>
     /// <param name="defaultValue">The impact of an unknown setting in the parent element.</param>
     private void Audit(CibElement element, ImportImpact defaultValue)
     {
@@ -146,6 +148,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     private void AuditPair(CibElement pair, CibElement set, ImportImpact defaultValue)
     {
         var (name, value) = AttributeReader.Pair(pair);
+        // These are the context names that the tables of Leftovers use.
         var context = (set.Parent?.Name, set.Name) switch
         {
             ("crm_config", _) => "property",
@@ -156,11 +159,13 @@ internal sealed class ImportLedger(string file, CibTree tree)
             (_, "meta_attributes") => "meta",
             _ => set.Name,
         };
-        var verdict = value is null || _overridden.Contains(pair)
-            ? (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too")
-            : set.Child("rule") is not null
-                ? (Attributes.ImpactOf(name, defaultValue), "only a location can depend on the node or the date here")
-                : Leftovers.Judge(context, name, value, defaultValue);
+        (ImportImpact Impact, string Why)? verdict;
+        if (value is null || _overridden.Contains(pair))
+            verdict = (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too");
+        else if (set.Child("rule") is not null)
+            verdict = (
+                Attributes.ImpactOf(name, defaultValue), "only a location can depend on the node or the date here");
+        else verdict = Leftovers.Judge(context, name, value, defaultValue);
         if (verdict is var (impact, why)) Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {why}");
     }
 }

@@ -21,6 +21,7 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
     /// <summary>The <c>nodeid</c> of the nodes in <c>corosync.conf</c>, by their names in Ocf.</summary>
     internal IReadOnlyDictionary<string, uint> CorosyncIds { get; private init; } = new Dictionary<string, uint>();
 
+    /// <summary>Imports a cluster from its CIB and <c>corosync.conf</c>.</summary>
     /// <param name="cib">The name of the file with the CIB, and its text.</param>
     /// <param name="corosync">The name and text of <c>corosync.conf</c>, or null if there is none.</param>
     /// <exception cref="System.Xml.XmlException">The text is no CIB.</exception>
@@ -48,14 +49,17 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
 
 /// <summary>A remark of the import that an administrator must review.</summary>
 /// <param name="Line">The line number, from 1. Zero if the remark concerns the whole file.</param>
+/// <param name="What">The text of the remark.</param>
 public sealed record ImportRemark(string File, int Line, string What)
 {
     public ImportImpact Impact { get; init; } = ImportImpact.Placement;
 
-    /// <summary>The Pacemaker cluster has this weakness too. Any other remark is about the translation.</summary>
+    /// <summary>
+    /// Whether the Pacemaker cluster has this weakness too. Any other remark is about the translation.
+    /// </summary>
     internal bool IsInherited { get; init; }
 
-    /// <summary>The files do not give a value, and the import has guessed one.</summary>
+    /// <summary>Whether the remark is about a value that the files lack, and that the import has guessed.</summary>
     internal bool IsAssumption { get; init; }
 
     /// <summary>

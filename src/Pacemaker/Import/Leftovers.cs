@@ -10,7 +10,10 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class Leftovers
 {
-    /// <summary>The only things that an import drops without a remark. '*' matches any text.</summary>
+    /// <summary>
+    /// The only settings that an import drops without a remark. Each column is a list of patterns, separated by
+    /// blanks, in which '*' matches any text. A setting's pattern is <c>NAME</c> or <c>NAME=VALUE</c>.
+    /// </summary>
     private static readonly (string Contexts, string Settings)[] Harmless =
     [
         // Labels, and what Pacemaker records for itself. Ocf probes the state anew.
@@ -34,7 +37,9 @@ internal static class Leftovers
             + "SBD_TIMEOUT_ACTION=*reboot* SBD_SYNC_RESOURCE_STARTUP SBD_MOVE_TO_ROOT_CGROUP"),
     ];
 
-    /// <summary>The first row that matches explains a remark, and ranks it.</summary>
+    /// <summary>
+    /// The impact and the reason to report for settings that Ocf lacks. The first row that matches is used.
+    /// </summary>
     private static readonly (string Contexts, string Settings, ImportImpact Impact, string Why)[] Known =
     [
         ("<configuration> property", "acls enable-acl", Operation, "grant rights to groups of users with 'access'"),
@@ -89,11 +94,13 @@ internal static class Leftovers
     public static (ImportImpact Impact, string Why)? Judge(
         string context, string name, string value, ImportImpact otherwise)
     {
+        // The third form lets a pattern such as NAME=true match every spelling of a Boolean.
         string[] forms = [name, $"{name}={value}", $"{name}={CibValue.Flag(value)}"];
         if (Harmless.Any(row => Fits(row.Contexts, row.Settings))) return null;
         return Known.Where(row => Fits(row.Contexts, row.Settings)).Select(row => (row.Impact, row.Why))
             .FirstOrDefault((otherwise, "Ocf has none like it"));
 
+        // The rows for meta attributes also apply to those of a group.
         bool Fits(string contexts, string settings) =>
             (Matches(contexts, context) || (context == "group" && Matches(contexts, "meta")))
             && forms.Any(form => Matches(settings, form));

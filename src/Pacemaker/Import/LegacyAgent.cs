@@ -2,10 +2,13 @@ using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>A STONITH plug-in of cluster-glue, and the fence agent for the same hardware.</summary>
-/// <param name="Hosts">The parameter that names its nodes, perhaps each with a plug.</param>
-/// <param name="Renames">Its other parameters, each as <c>OLD:NEW</c> or by the name that both have.</param>
-/// <param name="Missing">What the agent needs beyond the CIB; null if nothing.</param>
+/// <summary>
+/// Maps an old STONITH plug-in of cluster-glue to the fence agent for the same hardware, so that
+/// <see cref="DeviceImport"/> can replace it.
+/// </summary>
+/// <param name="Hosts">The name of the plug-in's parameter that lists its nodes, perhaps each with a plug.</param>
+/// <param name="Renames">Its other parameters, separated by blanks: <c>OLD:NEW</c>, or a name that both use.</param>
+/// <param name="Missing">Advice on what the agent needs beyond the CIB, or null if it needs nothing.</param>
 internal sealed record LegacyAgent(string Type, string Agent, string Hosts, string Renames, string? Missing = null)
 {
     private const string Outlets = "give each node's outlet in pcmk_host_map";
@@ -33,9 +36,11 @@ internal sealed record LegacyAgent(string Type, string Agent, string Hosts, stri
 
     public static LegacyAgent? Find(string type) => Array.Find(All, each => each.Type == type);
 
+    /// <summary>Consumes the plug-in's host list. <c>AUTO</c> names no hosts, so it yields an empty list.</summary>
     public IReadOnlyList<(string Node, string Plug)> HostsIn(Attributes parameters) =>
         HostMap.Read(parameters.Consume(Hosts) is { } list and not "AUTO" ? list.Replace(',', ' ') : "");
 
+    /// <summary>Consumes the plug-in's parameters, and returns the equivalent ones of the fence agent.</summary>
     public IEnumerable<KeyValuePair<string, string>> Translate(Attributes parameters)
     {
         var isInFile = parameters.Consume<bool>("passwd_method", it => it is "file" or "param" ? it == "file" : null);
@@ -47,8 +52,8 @@ internal sealed record LegacyAgent(string Type, string Agent, string Hosts, stri
                 "privlvl" => new("privlvl", value.ToLowerInvariant()),
                 var name => new(name, value),
             };
-        if (parameters.Consume<bool>("interface", it => it is "lan" or "lanplus" ? it == "lanplus" : null) == true)
-            yield return new("lanplus", "1");
+        var isLanplus = parameters.Consume<bool>("interface", it => it is "lan" or "lanplus" ? it == "lanplus" : null);
+        if (isLanplus == true) yield return new("lanplus", "1");
         if (!Uri.TryCreate(parameters.Peek("hypervisor_uri"), UriKind.Absolute, out var uri) || uri.Host == "")
             yield break;
         parameters.Consume("hypervisor_uri");

@@ -24,10 +24,8 @@ internal sealed class NodeImport
         var unlisted = others.FindAll(node => node.Kind == NodeKind.Member);
         CheckCount(Math.Max(listed.Count, unlisted.Count));
         var matches = Match(listed, unlisted);
-        // Each network must reach every node.
-        Rings = unlisted.Count + connections.Count > 0 ? 1 : 1 + Enumerable
-            .Range(1, ClusterConfiguration.MaxNetworks - 1)
-            .TakeWhile(ring => listed.All(each => AddressText.IsHost(each[$"ring{ring}_addr"] ?? ""))).Count();
+        // Each network must reach every node, and unlisted and remote nodes have only one address.
+        Rings = unlisted.Count + connections.Count > 0 ? 1 : CountCompleteRings(listed);
         foreach (var (section, node) in listed.Zip(matches)) AddListed(section, node, corosync?.Section("quorum"));
         foreach (var node in unlisted) AddUnlisted(node, listed.Count > 0, corosync is not null);
         foreach (var each in connections) AddRemote(each, input.Nodes.FirstOrDefault(node => node.Name == each.Id));
@@ -44,9 +42,10 @@ internal sealed class NodeImport
 
     public NodeSet Ids => NodeSet.FirstNodes(_nodes.Count);
 
-    /// <summary>See <see cref="ImportedCluster.CorosyncIds"/>.</summary>
+    /// <summary>The <c>nodeid</c> of each node in <c>corosync.conf</c>, by its name in Ocf.</summary>
     public Dictionary<string, uint> CorosyncIds { get; } = [];
 
+    /// <summary>The number of Corosync rings (networks) that are imported.</summary>
     public int Rings { get; }
 
     /// <summary>A placeholder address from the range reserved for documentation, which no machine has.</summary>
@@ -56,15 +55,25 @@ internal sealed class NodeImport
     public static bool IsConnection(ResourceDefinition resource) =>
         resource is { Class: "ocf", Provider: "pacemaker", Type: "remote" };
 
-    public NodeId? Find(string? previousName) =>
-        _pacemakerNames.FindIndex(each => NodeName.Same(each, previousName)) is >= 0 and var index
-            ? new NodeId((byte)index)
-            : null;
+    /// <summary>Finds a node by its name in Pacemaker. Returns null if there is none.</summary>
+    public NodeId? Find(string? previousName)
+    {
+        var index = _pacemakerNames.FindIndex(each => NodeName.Same(each, previousName));
+        return index >= 0 ? new NodeId((byte)index) : null;
+    }
 
     public NodeSet FindAll(IEnumerable<string?> previousNames) =>
         previousNames.Select(Find).OfType<NodeId>().Aggregate(NodeSet.Empty, (all, node) => all + node);
 
     public string NameOf(NodeId node) => _nodes[node.Index].Name;
+
+    /// <summary>Counts ring 0 and the consecutive further rings on which every listed node has an address.</summary>
+    private static int CountCompleteRings(List<CorosyncSection> listed)
+    {
+        var furtherRings = Enumerable.Range(1, ClusterConfiguration.MaxNetworks - 1)
+            .TakeWhile(ring => listed.All(each => AddressText.IsHost(each[$"ring{ring}_addr"] ?? "")));
+        return 1 + furtherRings.Count();
+    }
 
     private static void CheckCount(int count)
     {
@@ -77,10 +86,12 @@ internal sealed class NodeImport
     /// Whether the node's id derives from this address. Without a nodeid, Corosync uses the IPv4 address, possibly with
     /// its highest bit cleared.
     /// </summary>
-    private static bool HasIdOf(NodeDefinition node, string? address) =>
-        AddressText.Parse(address)?.GetAddressBytes() is { Length: 4 } bytes
-        && BinaryPrimitives.ReadUInt32BigEndian(bytes) is var id
-        && (node.Id == $"{id}" || node.Id == $"{id & int.MaxValue}");
+    private static bool HasIdOf(NodeDefinition node, string? address)
+    {
+        if (AddressText.Parse(address)?.GetAddressBytes() is not { Length: 4 } bytes) return false;
+        var id = BinaryPrimitives.ReadUInt32BigEndian(bytes);
+        return node.Id == $"{id}" || node.Id == $"{id & int.MaxValue}";
+    }
 
     /// <summary>
     /// Finds the CIB node for each section of the node list, and removes it from <paramref name="free"/>. The strongest
@@ -101,7 +112,8 @@ internal sealed class NodeImport
             foreach (var (i, section) in listed.Index())
             {
                 if (matches[i] is not null || free.Find(each => fits(section, each)) is not { } node) continue;
-                free.Remove(matches[i] = node);
+                matches[i] = node;
+                free.Remove(node);
                 if (isGuess || !NodeName.Same(node.Name, section["name"] ?? node.Name))
                     _ledger.Add(
                         section, "name", ImportImpact.Setup,
@@ -132,9 +144,14 @@ internal sealed class NodeImport
 
     private void AddUnlisted(NodeDefinition node, bool hasList, bool hasFile)
     {
-        _ledger.Add(node, hasList ? ImportImpact.Quorum : ImportImpact.Setup, hasList
-            ? $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {Placeholder}"
-            : $"the address of {node.Name} is not known: replace {Placeholder}"
+        if (hasList)
+            _ledger.Add(
+                node, ImportImpact.Quorum,
+                $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {Placeholder}");
+        else
+            _ledger.Add(
+                node, ImportImpact.Setup,
+                $"the address of {node.Name} is not known: replace {Placeholder}"
                 + (hasFile ? "" : ", or give corosync.conf too"));
         Add(node, new NodeConfiguration(node.Name, Votes: 1, Placeholder));
     }

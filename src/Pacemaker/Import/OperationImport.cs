@@ -10,6 +10,7 @@ namespace Ocf.Pacemaker;
 internal sealed class OperationImport(
     IReadOnlyList<AttributeBlock> defaults, TimeSpan? defaultTimeout, ClusterProperties properties, ImportLedger ledger)
 {
+    /// <summary>The highest <c>OCF_CHECK_LEVEL</c>, which says how thorough a monitor is.</summary>
     private const int MaxDepth = 100;
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
 
@@ -20,11 +21,13 @@ internal sealed class OperationImport(
     private static readonly TimeSpan IntervalTolerance = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// A monitor with a role stays a further one if there is one without, so that a command can name it.
+    /// Whether a monitor with a role stays an additional monitor if there is also one without a role. An edit sets
+    /// this, so that a later command can still name that monitor.
     /// </summary>
     public bool KeepsRoles { get; init; }
 
-    /// <param name="resource">Has its id, its meta attributes and its clone's options.</param>
+    /// <summary>Returns the resource with the monitors, timeouts and <c>on-fail</c> of its definition.</summary>
+    /// <param name="resource">Must already have its id, its meta attributes and its clone's options.</param>
     public Resource AddTo(Resource resource, ResourceDefinition definition, bool isPromotable)
     {
         var all = Operations(definition,
@@ -35,9 +38,11 @@ internal sealed class OperationImport(
         ]);
         var recurring = all.FindAll(each => each.Source.IntervalMs > 0);
         var (plain, further) = Monitors(recurring);
-        // Probes and notifications use 'monitor-timeout'. A longer one must not delay the detection of a hung service.
-        if (Once("monitor", "notify").Max(each => each.Timeout) > plain.Max(each => (TimeSpan?)each.Limit)
-            && further.Count < WatchOptions.MaxMonitors)
+        // Probes and notifications use 'monitor-timeout'. A longer one must not delay the detection of a hung service,
+        // so the main monitor then becomes an additional one, which has its own timeout.
+        var longestProbeTimeout = Once("monitor", "notify").Max(each => each.Timeout);
+        var longestMonitorTimeout = plain.Max(each => (TimeSpan?)each.Limit);
+        if (longestProbeTimeout > longestMonitorTimeout && further.Count < WatchOptions.MaxMonitors)
         {
             further.Insert(0, new RecurringMonitor(plain.Min(each => each.Interval), Shared(definition, plain)));
             plain.Clear();
@@ -96,9 +101,9 @@ internal sealed class OperationImport(
         }
 
         var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Name)]);
-        return [.. used, .. implied.Select(it => Read(
-            new(Id: "", it, IntervalMs: 0, Role.Unknown, Enabled: true, OnFail: null, Timeout: null, Meta: []),
-            definition))];
+        var impliedDefinitions = implied.Select(action => new OperationDefinition(
+            Id: "", action, IntervalMs: 0, Role.Unknown, Enabled: true, OnFail: null, Timeout: null, Meta: []));
+        return [.. used, .. impliedDefinitions.Select(each => Read(each, definition))];
     }
 
     private Operation Read(OperationDefinition source, ResourceDefinition definition)
@@ -118,7 +123,7 @@ internal sealed class OperationImport(
     }
 
     /// <summary>
-    /// Splits the recurring monitors into those that merge into the plain monitor, which covers all roles, and
+    /// Splits the recurring monitors into those that merge into the main monitor, which covers all roles, and
     /// additional ones. A monitor that is clearly more frequent or deeper is an additional one.
     /// </summary>
     private (List<Operation> Plain, List<RecurringMonitor> Further) Monitors(List<Operation> recurring)
@@ -140,12 +145,10 @@ internal sealed class OperationImport(
             ledger.Omit(
                 each.Source, ImportImpact.Operation,
                 $"{each.Source.Id} is left out: a resource has at most {WatchOptions.MaxMonitors} further monitors");
-        return (plain,
-        [
-            .. further.Take(WatchOptions.MaxMonitors).Select(each => new RecurringMonitor(
-                each.Interval, each.Limit, DepthOf(each),
-                CibValue.Choice<MonitorRole>($"{each.Source.Role}") ?? MonitorRole.Started)),
-        ]);
+        var additionalMonitors = further.Take(WatchOptions.MaxMonitors).Select(each => new RecurringMonitor(
+            each.Interval, each.Limit, DepthOf(each),
+            CibValue.Choice<MonitorRole>($"{each.Source.Role}") ?? MonitorRole.Started));
+        return (plain, additionalMonitors.ToList());
     }
 
     /// <summary>
@@ -176,6 +179,7 @@ internal sealed class OperationImport(
     /// </summary>
     private TimeSpan Shared(ResourceDefinition definition, List<Operation> operations)
     {
+        // The default timeout counts only for the first operation. The others count only if they set a timeout.
         var longest = operations.Select((each, i) => i == 0 ? each.Limit : each.Timeout).Max() ?? DefaultTimeout;
         foreach (var each in operations.Where(each => each.Limit != longest))
             ledger.AddTimeout(
@@ -186,9 +190,12 @@ internal sealed class OperationImport(
                 + Describe(operations.First(other => other.Limit == longest)));
         return longest;
 
-        static string Describe(Operation other) => other.Name != "monitor" ? other.Name
-            : other.Source.IntervalMs == 0 ? "the probe"
-            : $"the monitor that runs every {TimeText.Write(other.Interval)}";
+        static string Describe(Operation other)
+        {
+            if (other.Name != "monitor") return other.Name;
+            if (other.Source.IntervalMs == 0) return "the probe";
+            return $"the monitor that runs every {TimeText.Write(other.Interval)}";
+        }
     }
 
     /// <summary>
@@ -208,11 +215,16 @@ internal sealed class OperationImport(
             if (own != response && (own, response) != (OnFail.Restart, OnFail.Demote))
                 ledger.Add(
                     operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
-                    $"on-fail={own} of {action} became {response}: ".ToLowerInvariant()
-                    + (IsPossible(own) ? "all monitors of a resource share one"
-                        : action == "stop" ? "a resource that failed to stop could otherwise run twice"
-                        : "Ocf has none like it there"));
+                    $"on-fail={own} of {action} became {response}: ".ToLowerInvariant() + ExplainChange(own));
         return response;
+
+        string ExplainChange(OnFail requested)
+        {
+            if (IsPossible(requested)) return "all monitors of a resource share one";
+            return action == "stop"
+                ? "a resource that failed to stop could otherwise run twice"
+                : "Ocf has none like it there";
+        }
 
         bool IsPossible(OnFail value) => action switch
         {
@@ -222,6 +234,7 @@ internal sealed class OperationImport(
         };
     }
 
+    /// <summary>An operation of the CIB, with its attributes and the operation defaults resolved.</summary>
     /// <param name="Timeout">Null if neither the operation nor a default gives one.</param>
     private sealed record Operation(OperationDefinition Source, CibElement? Element, Attributes Meta, TimeSpan? Timeout)
     {

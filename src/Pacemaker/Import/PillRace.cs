@@ -11,14 +11,16 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class PillRace
 {
+    /// <summary>Returns the cluster with delays that let one node win the race, and reports each change.</summary>
     public static ClusterConfiguration Decide(ClusterConfiguration cluster, Attributes options, ImportLedger ledger)
     {
         if (!cluster.Quorum.TwoNode || RacersOf(cluster) is not [var fast, var slow]) return cluster;
         var lead = TimeSpan.FromSeconds(Math.Ceiling(fast.Pill.Timeout.TotalSeconds / 4));
         var hasPriority = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             && cluster.Groups.Any(group => group.Priority != 0);
-        if (fast.Earliest == slow.Latest && fast.Earliest == fast.Latest
-            && cluster.Properties.PriorityFencingDelay == TimeSpan.Zero)
+        // Without any delay that favours a node, the cluster is unsafe under Pacemaker too, and is only reported.
+        var haveSameFixedDelay = fast.Earliest == slow.Latest && fast.Earliest == fast.Latest;
+        if (haveSameFixedDelay && cluster.Properties.PriorityFencingDelay == TimeSpan.Zero)
         {
             ledger.Inherit(
                 slow.Pill.Id, ImportImpact.Fencing,
@@ -27,6 +29,7 @@ internal static class PillRace
             return cluster;
         }
 
+        // If the head start is too short, drop the random delays and give the slow node a longer fixed one.
         if (slow.Earliest - fast.Latest < fast.Pill.Timeout / 4)
         {
             cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
@@ -51,7 +54,9 @@ internal static class PillRace
     private static ClusterConfiguration WithPriority(ClusterConfiguration cluster, Attributes options)
     {
         var racers = RacersOf(cluster);
-        var least = racers[1].Latest - racers[0].Earliest + racers[1].Pill.Timeout / 4;
+        var fast = racers[0];
+        var slow = racers[1];
+        var least = slow.Latest - fast.Earliest + slow.Pill.Timeout / 4;
         if (cluster.Properties.PriorityFencingDelay >= least) return cluster;
         least = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
         options.Remark(
@@ -75,5 +80,6 @@ internal static class PillRace
            select new Racer(node, pill, earliest, random > earliest ? random : earliest),
     ];
 
+    /// <summary>A node, the poison pill that it writes for its peer, and its shortest and longest delay.</summary>
     private sealed record Racer(NodeId Node, FencingDevice Pill, TimeSpan Earliest, TimeSpan Latest);
 }

@@ -15,12 +15,13 @@ internal static class PlainName
         var plain = string.Concat(
             name.Select(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-' ? each : '-'));
         if (plain == "" || !char.IsAsciiLetterOrDigit(plain[0])) plain = "x" + plain;
-        return Names.CheckReferable(plain, what: "") is null && plain is not ("with" or "then" or "if" or "needs")
-            ? plain
-            : $"{plain[..Math.Min(plain.Length, KeptLength)]}-{StableHash.Of(plain) & 0xffff:x4}";
+        var isConstraintKeyword = plain is "with" or "then" or "if" or "needs";
+        if (Names.CheckReferable(plain, what: "") is null && !isConstraintKeyword) return plain;
+        // A hash of the whole name keeps shortened names apart.
+        return $"{plain[..Math.Min(plain.Length, KeptLength)]}-{StableHash.Of(plain) & 0xffff:x4}";
     }
 
-    /// <summary>Why an import has changed this name.</summary>
+    /// <summary>Returns the reason why an import has changed this name, for use in a remark.</summary>
     public static string WhyChanged(string name) => Of(name) == name
         ? "a node or another resource has that name"
         : Names.CheckReferable(name, "name") ?? $"'{name}' is a keyword of constraints";

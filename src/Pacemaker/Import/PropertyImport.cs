@@ -2,7 +2,9 @@ using Ocf.Configuration;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates the properties of the cluster, by their names in Pacemaker 1.1 to 3.</summary>
+/// <summary>
+/// Translates the cluster properties of a CIB. It knows their names in Pacemaker 1.1 to 3; '|' separates the aliases.
+/// </summary>
 internal static class PropertyImport
 {
     private const string Policy = "no-quorum-policy";
@@ -38,6 +40,7 @@ internal static class PropertyImport
             MigrationLimit = Limit("migration-limit"),
         };
 
+        // Pacemaker writes -1 for no limit, which becomes zero here.
         int Limit(string name) =>
             Math.Max(0, options.Number(name, otherwise: 0, least: -1, MaxLimit, ImportImpact.Operation));
     }

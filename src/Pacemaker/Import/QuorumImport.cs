@@ -39,7 +39,9 @@ internal sealed partial class QuorumImport(
         Expect(_quorum, "allow_downscale", "remove a node from the file, or use last-man-standing", "0");
         Expect(_quorum, "expected_votes_tracking", "Ocf always stores the votes", "0", "1");
         Expect(_quorum, "provider", "Ocf always counts votes", "corosync_votequorum");
-        return QuorumOptions.Exactly(twoNode, _quorum["wait_for_all"] is null ? twoNode : Flag("wait_for_all")) with
+        // In Corosync, two_node turns wait_for_all on unless that is set explicitly.
+        var waitForAll = _quorum["wait_for_all"] is null ? twoNode : Flag("wait_for_all");
+        return QuorumOptions.Exactly(twoNode, waitForAll) with
         {
             AutoTieBreaker = tieBreaker,
             LastManStanding = twoNode ? null : lastMan,
@@ -57,12 +59,18 @@ internal sealed partial class QuorumImport(
     /// Requotes a heuristics command for a shell. Corosync interprets only backslashes and double quotes, whereas Ocf
     /// passes the line to a shell.
     /// </summary>
-    public static string ForShell(string line) => string.Join(' ',
-        from word in CommandWord().Matches(line)
-        let plain = string.Concat(word.Groups["c"].Captures.Select(each => each.Value))
-        select plain != "" && plain.All(each => char.IsAsciiLetterOrDigit(each) || "/._-:,@+".Contains(each))
-            ? plain
-            : $"'{plain.Replace("'", @"'\''")}'");
+    public static string ForShell(string line)
+    {
+        var words = CommandWord().Matches(line)
+            .Select(word => string.Concat(word.Groups["c"].Captures.Select(each => each.Value)));
+        return string.Join(' ', words.Select(QuoteIfNeeded));
+    }
+
+    private static string QuoteIfNeeded(string word)
+    {
+        var isSafe = word != "" && word.All(each => char.IsAsciiLetterOrDigit(each) || "/._-:,@+".Contains(each));
+        return isSafe ? word : $"'{word.Replace("'", @"'\''")}'";
+    }
 
     private AutoTieBreakerOptions? AutoTieBreaker()
     {
@@ -177,11 +185,13 @@ internal sealed partial class QuorumImport(
         return otherwise;
     }
 
+    /// <summary>Consumes a key, and reports it as left out unless it has one of the supported values.</summary>
     private void Expect(CorosyncSection section, string key, string why, params string[] obeyed)
     {
         if (section.Consume(key) is { } value && !obeyed.Contains(value)) Omit(section, key, why);
     }
 
+    /// <summary>Consumes a key, and reports it as left out if it is set.</summary>
     private void Omit(CorosyncSection section, string key, string why)
     {
         if (section.Consume(key) is not null) Remark(section, key, $"{key} of '{section.Name}' is left out: {why}");
@@ -190,6 +200,10 @@ internal sealed partial class QuorumImport(
     private void Remark(CorosyncSection section, string key, string what) =>
         ledger.Add(section, key, ImportImpact.Quorum, what);
 
+    /// <summary>
+    /// Matches one word of a command as Corosync splits it. The group <c>c</c> captures the word's characters, without
+    /// quotes and escaping backslashes.
+    /// </summary>
     [GeneratedRegex("""(?:\\(?<c>.)|"(?>\\(?<c>["\\])|(?<c>[^"]))*"|(?<c>\S))+""")]
     private static partial Regex CommandWord();
 }

@@ -5,7 +5,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates primitives, groups, clones and bundles.</summary>
+/// <summary>
+/// Translates the primitives, groups, clones and bundles of a CIB into resource groups, and records the name that each
+/// gets in Ocf. A primitive on its own becomes a group with one member.
+/// </summary>
 internal sealed class ResourceImport(
     SchedulerInput input, NodeImport nodes, ClusterProperties properties, OperationImport operations,
     ImportLedger ledger)
@@ -29,7 +32,7 @@ internal sealed class ResourceImport(
     /// </summary>
     public string? NameOf(string id) => _names.GetValueOrDefault(id);
 
-    /// <summary>See <see cref="ImportedCluster.Names"/>.</summary>
+    /// <summary>Pairs of a CIB id and its name in Ocf. See <see cref="ImportedCluster.Names"/>.</summary>
     public IEnumerable<KeyValuePair<string, string>> Names =>
         _names.Where(each => UniqueOf(each.Value) is null).Concat(_instanceNames);
 
@@ -53,7 +56,8 @@ internal sealed class ResourceImport(
 
     private void Add(ResourceGroup group)
     {
-        _groups.Add(group = Movable(group));
+        group = Movable(group);
+        _groups.Add(group);
         if (group.Instance?.Owner is { } clone) _uniques.TryAdd(clone.Id, clone);
         foreach (var name in group.Members.Select(each => each.Id).Append(group.Id)) _byName.TryAdd(name, group);
         _resources += group.Members.Count;
@@ -66,16 +70,18 @@ internal sealed class ResourceImport(
         // Only an anonymous clone lets a resource be colocated with any of its instances, as HAProxy's addresses are.
         var isClone = UniqueImport.AreAlike(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
-        if (Group([inner], isClone
-            ? new(container.Replicas, PromotedMax: 0, IsInterleaved: true, IsOrdered: false)
-            : null) is not { } group) return;
+        CloneOptions? cloneOptions = isClone
+            ? new CloneOptions(container.Replicas, PromotedMax: 0, IsInterleaved: true, IsOrdered: false)
+            : null;
+        if (Group([inner], cloneOptions) is not { } group) return;
         if (isClone) Add(group);
         else AddInstances(UniqueImport.Bundle(group, bundle.Id, container, ledger), inner);
     }
 
     private void AddUnique(UniqueClone unique, ResourceDefinition inner, Attributes meta)
     {
-        var least = _leastInstances[unique.Id] = Math.Max(1, meta.Score("clone-min", otherwise: 0));
+        var least = Math.Max(1, meta.Score("clone-min", otherwise: 0));
+        _leastInstances[unique.Id] = least;
         if (least > 1 && least < unique.Max)
             meta.Remark("clone-min", ImportImpact.Placement, "is left out: one instance is enough");
         AddInstances(unique, inner);
@@ -89,6 +95,7 @@ internal sealed class ResourceImport(
         foreach (var part in inner.Children.Prepend(inner))
         {
             _names[part.Id] = clone.Id;
+            // Pacemaker calls a bundle's replica ID-N, and a clone's instance ID:N.
             for (var number = 0; number < clone.Max; number++)
                 _instanceNames[$"{part.Id}{(clone.IsBundle ? '-' : ':')}{number}"] =
                     $"{PlainName.Of(part.Id)}-{number}";
@@ -116,8 +123,9 @@ internal sealed class ResourceImport(
         var meta = MetaOf([clone]);
         var isPromotable = meta.Flag("promotable", otherwise: false);
         var isUnique = meta.Flag("globally-unique", otherwise: false);
-        if (Group([inner, clone], isUnique ? null : Anonymous(meta, isPromotable), isPromotable) is not { } group)
-            return;
+        var cloneOptions = isUnique ? null : Anonymous(meta, isPromotable);
+        if (Group([inner, clone], cloneOptions, isPromotable) is not { } group) return;
+        // Ocf's limits are at least one, so a limit of zero becomes a stopped or unpromoted clone.
         if (meta.Score("clone-max", otherwise: 1) == 0) group = group with { Started = false, StaysUnpromoted = false };
         if (isPromotable && group.Started
             && (meta.Score(PromotedMax, otherwise: 1) == 0 || meta.Score(NodeMax, otherwise: 1) == 0))
@@ -134,6 +142,7 @@ internal sealed class ResourceImport(
     {
         var count = nodes.All.Count;
         var max = Math.Max(1, meta.Number("clone-max", count, least: 0, count, ImportImpact.Cosmetic));
+        // The next two values are read only to report them if they are out of range.
         meta.Number("clone-node-max", otherwise: 1, least: 1, most: 1);
         if (isPromotable) meta.Number(NodeMax, otherwise: 1, least: 0, most: 1, ImportImpact.Cosmetic);
         return meta.Consume(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
@@ -153,6 +162,7 @@ internal sealed class ResourceImport(
     private Attributes MetaOf(ResourceDefinition[] path) => new(
         ledger, new RuleContext(0) { Resource = path[0] }, path.Select(it => it.Meta).Append(input.ResourceDefaults));
 
+    /// <summary>Translates a primitive or group into a resource group.</summary>
     /// <returns>Null if it is left out.</returns>
     private ResourceGroup? Group(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable = false)
     {
@@ -168,7 +178,9 @@ internal sealed class ResourceImport(
             return null;
         }
 
-        var id = _names[definition.Id] = _names[outer] = Claim(definition.Id);
+        var id = Claim(definition.Id);
+        _names[outer] = id;
+        _names[definition.Id] = id;
         var members = parts.Select((part, i) => Member(part, clone, isPromotable) with
         {
             Index = _resources + i, Id = isAlone ? id : Claim(part[0].Id),

@@ -3,7 +3,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Adapts the rules of locations.</summary>
+/// <summary>Inspects and rewrites the rules of location constraints for <see cref="ConstraintImport"/>.</summary>
 internal static class RuleImport
 {
     /// <summary>The built-in node attributes of Pacemaker that the rule reads, and Ocf does not have.</summary>
@@ -29,21 +29,21 @@ internal static class RuleImport
     /// Returns a rule that bans the nodes on which none of the rules holds. Returns null if a condition cannot be
     /// negated.
     /// </summary>
-    public static Rule? NoneOf(IEnumerable<Rule> rules) =>
-        Not(new Rule(
-            Id: "",
-            Any: true,
-            Score.MinusInfinity,
-            ScoreAttribute: null,
-            Role.Unknown,
-            [.. rules.Select(AsCondition)]));
+    public static Rule? NoneOf(IEnumerable<Rule> rules)
+    {
+        var anyHolds = new Rule(
+            Id: "", Any: true, Score.MinusInfinity, ScoreAttribute: null, Role.Unknown, [.. rules.Select(AsCondition)]);
+        return Not(anyHolds);
+    }
 
     private static Condition AsCondition(Rule rule) => rule.Conditions is [var only] ? only : new NestedCondition(rule);
 
-    private static Rule? Not(Rule rule) =>
-        rule.Conditions.Select(Not).OfType<Condition>().ToList() is var all && all.Count == rule.Conditions.Count
-            ? rule with { Any = !rule.Any, Conditions = all }
-            : null;
+    /// <summary>Negates a rule by De Morgan's laws. Returns null if one of its conditions cannot be negated.</summary>
+    private static Rule? Not(Rule rule)
+    {
+        var negated = rule.Conditions.Select(Not).OfType<Condition>().ToList();
+        return negated.Count == rule.Conditions.Count ? rule with { Any = !rule.Any, Conditions = negated } : null;
+    }
 
     private static Condition? Not(Condition condition) => condition switch
     {

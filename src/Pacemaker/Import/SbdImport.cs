@@ -22,6 +22,7 @@ internal sealed class SbdImport(
     public static bool HasDisk(ResourceDefinition resource) =>
         resource is { Class: "stonith", Type: "external/sbd" or "fence_sbd" } || resource.Children.Any(HasDisk);
 
+    /// <summary>Whether the cluster properties turn on watchdog fencing, which needs no disk.</summary>
     public static bool IsDiskless(Attributes options) =>
         CibValue.Timeout(options.Peek(WatchdogTimeout)?.TrimStart('-') ?? "") is not null;
 
@@ -36,6 +37,7 @@ internal sealed class SbdImport(
             if (line is "" or ['#', ..]) continue;
             if (line.Split('=', 2) is not [var key, var quoted]) section.Skipped.Add(index + 1);
             else if (quoted.Trim('"', '\'') is not "" and var value)
+                // Taking the last word of the key drops a leading 'export'.
                 section.Set(key.Trim().Split(' ')[^1], value, index + 1);
         }
 
@@ -49,17 +51,16 @@ internal sealed class SbdImport(
     public FencingDevice? ImpliedWatchdog(IReadOnlyList<FencingDevice> devices)
     {
         if (Wait() is not { } wait || devices.Any(each => each.Agent == FencingDevice.WatchdogAgent)) return null;
-        var obstacle = devices.Any(each => each.IsPoisonPill) ? "a node obeys either a poison pill or a plain watchdog"
-            : !options.Flag("have-watchdog", otherwise: true) ? "have-watchdog says that SBD does not run"
-            : cluster.Quorum.TwoNode ? NoPair
-            : null;
-        if (obstacle is null)
-            return new FencingDevice(
-                devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, Watchdog(),
-                Sufficient(wait, isPill: false, what => options.Remark(WatchdogTimeout, ImportImpact.Fencing, what)),
-                new TimeSpan[cluster.Nodes.Count]);
-        options.Remark(WatchdogTimeout, ImportImpact.Fencing, $"is left out: {obstacle}");
-        return null;
+        if (FindWatchdogObstacle(devices) is { } obstacle)
+        {
+            options.Remark(WatchdogTimeout, ImportImpact.Fencing, $"is left out: {obstacle}");
+            return null;
+        }
+
+        return new FencingDevice(
+            devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, Watchdog(),
+            Sufficient(wait, isPill: false, what => options.Remark(WatchdogTimeout, ImportImpact.Fencing, what)),
+            new TimeSpan[cluster.Nodes.Count]);
     }
 
     /// <summary>Sets the parameters and the timeout of a watchdog or poison pill device.</summary>
@@ -67,7 +68,10 @@ internal sealed class SbdImport(
     {
         var id = resource.Id;
         var hasDisk = HasDisk(resource);
-        var wait = hasDisk ? MessageWait(device) : device.IsPoisonPill ? device.Timeout : Wait() ?? device.Timeout;
+        TimeSpan wait;
+        if (hasDisk) wait = MessageWait(device);
+        else if (device.IsPoisonPill) wait = device.Timeout;
+        else wait = Wait() ?? device.Timeout;
         var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.ConsumeAll(["disk", "device"]);
         var timeout = Sufficient(
             wait, device.IsPoisonPill, what => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {what}"));
@@ -78,14 +82,25 @@ internal sealed class SbdImport(
         return device with { Timeout = timeout, Parameters = [.. own.UnionBy(Watchdog(), each => each.Key)] };
     }
 
+    /// <summary>Returns the reason why the cluster cannot get an implied watchdog device, or null if it can.</summary>
+    private string? FindWatchdogObstacle(IReadOnlyList<FencingDevice> devices)
+    {
+        if (devices.Any(each => each.IsPoisonPill)) return "a node obeys either a poison pill or a plain watchdog";
+        if (!options.Flag("have-watchdog", otherwise: true)) return "have-watchdog says that SBD does not run";
+        return cluster.Quorum.TwoNode ? NoPair : null;
+    }
+
     /// <summary>
     /// Returns the watchdog timeout, or null without watchdog fencing. A negative value means that it is derived from
     /// SBD's own setting.
     /// </summary>
-    private TimeSpan? Wait() => options.Consume(
-        WatchdogTimeout, it => it is ['-', ..] ? DefaultWait() : CibValue.Time(it))
-        is { Ticks: > 0 } wait ? wait : null;
+    private TimeSpan? Wait()
+    {
+        var timeout = options.Consume(WatchdogTimeout, it => it is ['-', ..] ? DefaultWait() : CibValue.Time(it));
+        return timeout is { Ticks: > 0 } ? timeout : null;
+    }
 
+    /// <summary>Returns twice SBD's watchdog timeout, which is the default wait for a node to reset itself.</summary>
     private TimeSpan DefaultWait() =>
         2 * TimeSpan.FromSeconds(file.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
 
@@ -97,6 +112,7 @@ internal sealed class SbdImport(
         ? DefaultWait()
         : TimeSpan.FromSeconds((long)device.Timeout.TotalSeconds * 5 / 6);
 
+    /// <summary>Raises a wait to the minimum that Ocf's watchdog fencing needs, and reports if it does so.</summary>
     private TimeSpan Sufficient(TimeSpan wait, bool isPill, Action<string> report)
     {
         var least = !isPill && cluster.Quorum.Witness is { } witness
@@ -110,9 +126,11 @@ internal sealed class SbdImport(
         return least;
     }
 
+    /// <summary>Returns the parameter that names the watchdog device, or none if it is the default one.</summary>
     private KeyValuePair<string, string>[] Watchdog() =>
         file.Consume("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
 
+    /// <summary>Returns the first SBD disk, or a placeholder if none is known. Ocf uses only one disk.</summary>
     private string Disk(string id, Attributes parameters)
     {
         var disks = $"{parameters.Consume("devices|sbd_device")};{file.Consume("SBD_DEVICE")}"

@@ -6,6 +6,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Translates globally unique clones and bundles into a <see cref="UniqueClone"/>.</summary>
 internal static class UniqueImport
 {
+    /// <summary>Builds a globally unique clone of <paramref name="pattern"/> from its meta attributes.</summary>
     public static UniqueClone Clone(ResourceGroup pattern, Attributes meta, int nodes, bool isPromotable)
     {
         var max = meta.Number("clone-max", nodes, least: 1, UniqueClone.MostInstances);
@@ -58,6 +59,7 @@ internal static class UniqueImport
         container is { ReplicasPerHost: 1, FirstAddress: null, Replicas: > 0 }
         && !container.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal));
 
+    /// <summary>Reports the parts of a bundle that Ocf cannot run: an inner resource, and promoted replicas.</summary>
     public static void ReportLosses(ResourceDefinition bundle, ContainerDefinition container, ImportLedger ledger)
     {
         foreach (var inner in bundle.Children)
@@ -72,6 +74,7 @@ internal static class UniqueImport
             ledger.ElementOf(bundle.Id)?.Child("network")?.IgnoreAttributes("host-netmask", "host-interface");
     }
 
+    /// <summary>Builds the unique clone whose instances are the replicas of a bundle.</summary>
     public static UniqueClone Bundle(
         ResourceGroup pattern, string id, ContainerDefinition container, ImportLedger ledger)
     {

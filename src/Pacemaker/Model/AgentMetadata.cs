@@ -19,7 +19,10 @@ internal sealed class AgentMetadata(XElement root)
             && each.Element("content")?.Attribute("default")?.Value is null or ""
         select Name(each);
 
-    /// <summary>The least timeout in milliseconds that the agent asks for; null if it has no such action.</summary>
+    /// <summary>
+    /// Returns the minimum timeout in milliseconds that the agent advises for an action, preferring the entry for the
+    /// given role. Returns null if the agent has no such action, or gives no timeout.
+    /// </summary>
     public long? TimeoutOf(string action, Role role)
     {
         var own = All("actions", "action").Where(each => Name(each) == action).ToList();
