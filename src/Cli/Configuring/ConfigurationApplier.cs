@@ -121,7 +121,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         };
     }
 
-    /// <summary>Prints the cluster's decision, throws if it is a refusal, and waits until the change is in force.</summary>
+    /// <summary>Prints the decision, throws if it is a refusal, and waits until the change is in force.</summary>
     /// <returns>Null after a dry run.</returns>
     private async Task<AppliedChange?> ReportAsync(Sent sent)
     {

@@ -35,7 +35,7 @@ internal sealed class ProcedureClient(RunningCluster cluster, ProcedureGoal goal
         };
     }
 
-    /// <summary>Returns whether the objection blocks the procedure, that is, <c>--force</c> does not override it.</summary>
+    /// <summary>Returns whether the objection blocks the procedure, given the use of <c>--force</c>.</summary>
     public bool Stands(Objection objection) => !objection.CanBeForced || !isForced;
 
     private Task<ChangeDecided> SendAsync(bool isDryRun) =>

@@ -207,8 +207,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     }
 
     /// <summary>
-    /// Follows a procedure until it ends or fails, unless the command does not wait. If the procedure needs new resource
-    /// parameters, this first waits for the nodes' check, and then sends them.
+    /// Follows a procedure until it ends or fails, unless the command does not wait. If the procedure needs new
+    /// resource parameters, this first waits for the nodes' check, and then sends them.
     /// </summary>
     private async Task<(DatabaseSummary, ProcedureSummary)> AwaitAsync(string what, string resource, ulong id)
     {
@@ -363,8 +363,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             if (time != 0) text += $", with the last commit at {CopyWords.Timestamp(time)}";
         }
 
-        if (procedure.Goal.Task == DatabaseTask.Upgrade)
-            text += "\nnext: update the cluster file that you keep and your backup tool, take a backup, and run ANALYZE";
-        return text;
+        const string upgradeAdvice =
+            "\nnext: update the cluster file that you keep and your backup tool, take a backup, and run ANALYZE";
+        return procedure.Goal.Task == DatabaseTask.Upgrade ? text + upgradeAdvice : text;
     }
 }

@@ -47,8 +47,8 @@ internal static class ArmingCommands
     }
 
     /// <summary>
-    /// Lists the members that do not report the new state yet, and the other nodes that may be running. Returns an empty
-    /// string if there are none.
+    /// Lists the members that do not report the new state yet, and the other nodes that may be running. Returns an
+    /// empty string if there are none.
     /// </summary>
     private static string Lagging(ClusterStatus status, bool disarms) => string.Join(
         ", ",

@@ -87,7 +87,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
             return (edit, null);
         }).With(_folder);
 
-    /// <summary>Returns why the device is unusable here, or else a message for each parameter its agent lacks.</summary>
+    /// <summary>Returns why the device is unusable here, or a message for each parameter its agent lacks.</summary>
     private static async Task<IEnumerable<string>> AskAgentAsync(
         ClusterConfiguration cluster, FencingDevice device, string? folder)
     {

@@ -35,7 +35,10 @@ internal sealed partial class CommandGuard
 
     private volatile bool _hasCommandEnded;
 
-    /// <summary>The command's session, once its leftover jobs are awaited. From then on, only these are ended.</summary>
+    /// <summary>
+    /// The command's session. It is set when the wait for leftover jobs begins, and from then on only the processes of
+    /// that session are ended.
+    /// </summary>
     private int? _session;
 
     private CommandGuard(int command, int lostGraceMs)
@@ -66,7 +69,7 @@ internal sealed partial class CommandGuard
         Interrupt,
     }
 
-    /// <summary>The entry point of the guard process: starts the command, and supervises it until it has ended.</summary>
+    /// <summary>The entry point of the guard process: starts the command, and supervises it until it ends.</summary>
     /// <param name="args">
     /// <see cref="Word"/>, the descriptors of the pipe and of the connection, three times in milliseconds (the grace
     /// after a loss, the usual grace, and the timeout of leftover jobs or -1 if they run on), and the command.
@@ -108,7 +111,8 @@ internal sealed partial class CommandGuard
                 ? ""
                 : $"; have it wait for them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)";
             terminal.Error.WriteLine(
-                $"ocf: {args[commandIndex]} left jobs that had to be ended, so their output may be incomplete" + advice);
+                $"ocf: {args[commandIndex]} left jobs that had to be ended, so their output may be incomplete"
+                + advice);
             return exitCode == ExitCode.Success && jobTimeoutMs > 0 ? ExitCode.Indeterminate : exitCode;
         }
         catch (IOException fault)
@@ -172,7 +176,7 @@ internal sealed partial class CommandGuard
     {
         while (true)
         {
-            // waitpid returns the id of a reaped child, 0 if the remaining children still run, and -1 if there are none.
+            // waitpid returns the id of a reaped child, 0 if the other children still run, and -1 if there are none.
             var result = Libc.Wait(process: -1, out _, Libc.WaitNoHang);
             if (result <= 0) return result == 0;
         }

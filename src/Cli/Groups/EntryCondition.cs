@@ -33,7 +33,7 @@ internal sealed class EntryCondition
         new[] { parsed.GetValue(Revision) is not null, parsed.GetValue(Value) is not null, parsed.GetValue(Absent) }
             .Count(isGiven => isGiven);
 
-    /// <summary>Writes the entry if the given condition holds, or if none is given. Otherwise fails the command.</summary>
+    /// <summary>Writes the entry, and fails the command if a condition was given and does not hold.</summary>
     public async Task WriteAsync(
         ParseResult parsed, ClusterState state, StateWrite write, TimeSpan? timeToLive, CancellationToken stop)
     {

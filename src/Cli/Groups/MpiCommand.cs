@@ -67,7 +67,7 @@ internal static class MpiCommand
             }).With(user, proxy);
     }
 
-    /// <summary>Validates a value of <c>--env</c>, and returns it as NAME=VALUE. A bare name gets its current value.</summary>
+    /// <summary>Validates a value of <c>--env</c>, and expands a bare NAME to NAME=VALUE.</summary>
     private static string Assignment(string variable)
     {
         var name = variable.Split('=')[0];

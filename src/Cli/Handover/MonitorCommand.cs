@@ -27,7 +27,7 @@ internal static class MonitorCommand
             : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
     }
 
-    /// <summary>Rebuilds the options that the user gave to this command, as <c>--name</c> or <c>--name=value</c>.</summary>
+    /// <summary>Rebuilds the options given to this command, as <c>--name</c> or <c>--name=value</c>.</summary>
     private static IEnumerable<string> OptionsOf(ParseResult parsed) =>
         from given in parsed.CommandResult.Children.OfType<OptionResult>()
         where given is { Implicit: false, Option.Recursive: false }

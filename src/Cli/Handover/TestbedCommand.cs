@@ -7,6 +7,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class TestbedCommand(string name, string description) : Command(name, description)
 {
+    /// <summary>Returns the real command if this process is the testbed, and otherwise a placeholder.</summary>
     /// <param name="path">The words after <c>ocf</c>.</param>
     public static Command Create(Terminal terminal, string path, string description) =>
         terminal.Testbed?.CreateCommand(path, terminal) ?? new TestbedCommand(path.Split(' ')[^1], description);

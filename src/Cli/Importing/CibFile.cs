@@ -11,6 +11,8 @@ namespace Ocf.Cli;
 internal sealed partial class CibFile
 {
     private readonly IReadOnlyList<(string Path, string Text)> _files;
+
+    /// <summary>The conversion of a crmsh or pcs text. Null if the file is XML already.</summary>
     private readonly CibText? _text;
 
     private CibFile(string path, string text, IReadOnlyList<(string Path, string Text)> files)
@@ -37,6 +39,7 @@ internal sealed partial class CibFile
         _files = files;
         Path = path;
         Xml = _text?.Xml ?? Paste.Xml(text);
+        // A file whose root is the configuration element is wrapped in a cib element. It has no status section.
         var bare = BeforeBareConfiguration().Match(Xml);
         if (bare.Success) Xml = Xml.Insert(bare.Length, "<cib>") + "</cib>";
         HasStatus = _text is null && !bare.Success;
@@ -61,9 +64,7 @@ internal sealed partial class CibFile
     /// <exception cref="CommandFailure">The files do not meet that rule, or a text has an error.</exception>
     public static CibFile Among(IReadOnlyList<(string Path, string Text)> files)
     {
-        var byKind = files.ToLookup(
-            file => InputFormat.Of(file.Text) is var kind
-                and not (InputKind.Crm or InputKind.PcsConfig or InputKind.PcsScript) ? kind : InputKind.Xml);
+        var byKind = files.ToLookup(file => GroupingKindOf(file.Text));
         foreach (var same in byKind)
         {
             var wrong = same.Key switch
@@ -83,6 +84,13 @@ internal sealed partial class CibFile
             ? new CibFile(path, text, files)
             : throw Refusal($"none of these files is a CIB; {InputFormat.Query}");
 
+        // The texts of crmsh and pcs describe the same part of a cluster as a CIB, so they count as XML here.
+        static InputKind GroupingKindOf(string content)
+        {
+            var kind = InputFormat.Of(content);
+            return kind is InputKind.Crm or InputKind.PcsConfig or InputKind.PcsScript ? InputKind.Xml : kind;
+        }
+
         static CommandFailure Refusal(string message) => new(ExitCode.Usage, message);
     }
 
@@ -96,6 +104,7 @@ internal sealed partial class CibFile
     /// <exception cref="XmlException">See <see cref="Failure"/>.</exception>
     public ImportedCluster Import()
     {
+        // For each file name in a remark, the function that maps its lines back to the original file.
         var lines = new Dictionary<string, Func<int, int>> { [Path] = LineOf };
         var remarks = Remarks.ToList();
         var imported = ImportedCluster.Read(
@@ -111,6 +120,7 @@ internal sealed partial class CibFile
                 ? remark with { IsAssumption = true }
                 : remark;
 
+        // Returns the name and text of the user's file of this kind, or else of the file that the pcs text implies.
         (string, string)? Beside(InputKind kind, ImpliedFile? implied)
         {
             var given = InputFormat.Find(_files, kind);
@@ -140,11 +150,15 @@ internal sealed partial class CibFile
     /// Returns false for a finding that rests on a guess: on operations that pcs would add, or on the nodes and devices
     /// of a cluster that the text shows only in part. The finding must still have its position in the XML.
     /// </summary>
-    public bool Supports(Finding finding) =>
-        !((IsPart || HasLeftOut) && finding is { Kind: "no-fencing", IsError: true })
-        && !(_text?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true
-            && finding.Kind is "fence-race" or "unfenced-node" or "banned-everywhere")
-        && !IsUnjudged(finding.Line, finding.Kind);
+    public bool Supports(Finding finding)
+    {
+        var isIncomplete = IsPart || HasLeftOut;
+        if (isIncomplete && finding is { Kind: "no-fencing", IsError: true }) return false;
+        var hasQuorumAssumption =
+            _text?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true;
+        if (hasQuorumAssumption && finding.Kind is "fence-race" or "unfenced-node" or "banned-everywhere") return false;
+        return !IsUnjudged(finding.Line, finding.Kind);
+    }
 
     /// <summary>
     /// Maps a finding's position to the original file. If the text is partial, an unknown resource is only a warning,
@@ -159,6 +173,7 @@ internal sealed partial class CibFile
             : finding;
     }
 
+    /// <summary>Converts an XML error into a command failure that gives the position in the original file.</summary>
     public CommandFailure Failure(XmlException fault) => new(
         ExitCode.Usage,
         _text?.WordAt(fault.LineNumber) is { } word
@@ -168,6 +183,7 @@ internal sealed partial class CibFile
     private bool IsUnjudged(int line, string check) =>
         _text?.WordAt(line) is { } word && _text.SkippedChecks.Contains((word, check));
 
+    /// <summary>Matches the whitespace, declarations and comments before a root element named configuration.</summary>
     [GeneratedRegex(@"\A(?>\s+|<\?.*?\?>|<!--.*?-->)*(?=<configuration[\s/>])", RegexOptions.Singleline)]
     private static partial Regex BeforeBareConfiguration();
 }

@@ -28,9 +28,14 @@ internal static class ClusterSource
     public static ClusterConfiguration ReadYaml(string path, string text, Terminal terminal)
     {
         foreach (var (index, line) in text.Split('\n').Index())
-            if (line.Split('#')[0].IndexOf('\uFFFD') is >= 0 and var at)
+        {
+            // U+FFFD stands for bytes that were not valid UTF-8. They are tolerated in comments.
+            var at = line.Split('#')[0].IndexOf('\uFFFD');
+            if (at >= 0)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{path}:{index + 1}:{at + 1}: this line {CibParser.NotUtf8}");
+        }
+
         var bytes = System.Text.Encoding.UTF8.GetBytes(text);
         if (!ClusterFileReader.IsMeant(bytes) && OfScenario(bytes, path, terminal) is { } cluster) return cluster;
         var read = ClusterFileReader.Read(bytes, path);
@@ -62,7 +67,10 @@ internal static class ClusterSource
     /// Returns the cluster of a scenario, or null. A generated cluster needs the testbed. Standard input is never
     /// handed over to it, because it cannot be read twice.
     /// </summary>
-    private static ClusterConfiguration? OfScenario(byte[] bytes, string path, Terminal terminal) =>
-        ClusterFileReader.ReadOfScenario(bytes)
-        ?? (path == "-" ? terminal.Testbed : TestbedProgram.IfInstalled(terminal))?.ClusterOf(bytes, path);
+    private static ClusterConfiguration? OfScenario(byte[] bytes, string path, Terminal terminal)
+    {
+        if (ClusterFileReader.ReadOfScenario(bytes) is { } cluster) return cluster;
+        var testbed = path == "-" ? terminal.Testbed : TestbedProgram.IfInstalled(terminal);
+        return testbed?.ClusterOf(bytes, path);
+    }
 }

@@ -21,10 +21,18 @@ internal static class ClusterText
             var reader = file ?? terminal.Input;
             var text = new StringBuilder();
             var block = new char[InputFormat.HeadLength];
-            text.Append(block.AsSpan(0, reader.ReadBlock(block)).TrimStart('\uFEFF'));
+
+            // Read the beginning first, so that a binary file is refused as such, and not for its size.
+            var headLength = reader.ReadBlock(block);
+            text.Append(block.AsSpan(0, headLength).TrimStart('\uFEFF'));
             if (isCluster) ForeignFormat.RefuseBinary(path, text.ToString());
-            while (Math.Max(size, text.Length) <= MaxLength && reader.Read(block) is > 0 and var count)
+            while (Math.Max(size, text.Length) <= MaxLength)
+            {
+                var count = reader.Read(block);
+                if (count <= 0) break;
                 text.Append(block, 0, count);
+            }
+
             if (Math.Max(size, text.Length) > MaxLength)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{path} is too large: the limit is 64 MiB for a CIB, and 4 MiB for other files");

@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.Cli;
 
-/// <summary>Names the formats that Ocf does not read, and says what to give it instead.</summary>
+/// <summary>
+/// Recognises files that users may pass by mistake and that Ocf does not read, such as archives, logs and status
+/// output. The error names the format, and says what to pass instead.
+/// </summary>
 internal static partial class ForeignFormat
 {
     private const string Query = InputFormat.Query;
@@ -77,7 +80,10 @@ internal static partial class ForeignFormat
         });
     }
 
-    /// <summary>For a command that goes on to report the file's errors as those of a cluster file.</summary>
+    /// <summary>
+    /// Prints a pointer to the manual if the file belongs to another cluster manager. It does not throw, because the
+    /// caller goes on to report the file's errors as those of a cluster file.
+    /// </summary>
     public static void PointToManual(string path, byte[] bytes, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(bytes);
@@ -95,6 +101,7 @@ internal static partial class ForeignFormat
         if (description is not null) throw new CommandFailure(ExitCode.Usage, $"{path} is {description}");
     }
 
+    /// <summary>Returns the name and the remedy of the first format that matches, or null.</summary>
     private static string? Describe((string Pattern, string Name, string Remedy)[] formats, string head) => formats
         .Where(format => Regex.IsMatch(head, format.Pattern, RegexOptions.Multiline))
         .Select(format => $"{format.Name}; {format.Remedy}").FirstOrDefault();

@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>The result of reading a text in one format, by which <see cref="InputFormat"/> compares formats.</summary>
-/// <param name="IsParsed">The reader found no mistake, and something that configures a cluster.</param>
+/// <param name="IsParsed">Whether the reader found no mistake, and found something that configures a cluster.</param>
 /// <param name="Resources">
 /// How many resources the reader found or, after a mistake, how many the text seems to define. The readers of scripts
 /// accept almost any text, so without this count one stray command would beat a whole configuration with a typo.
@@ -15,7 +15,10 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
 {
     private static readonly string[] YamlKeys = ["key-file", "nodes", "cluster", "ocf", "steps"];
 
-    /// <summary>A guide in Markdown may begin with a tag too, so not every root element makes a text XML.</summary>
+    /// <summary>
+    /// The root elements that identify a text as XML. Others do not count, because a guide in Markdown may begin with a
+    /// tag too.
+    /// </summary>
     private static readonly string[] XmlRoots =
         ["cib", "configuration", "crm_mon", "pacemaker-result", "cluster", "html"];
 
@@ -54,6 +57,7 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
     public static FormatTrial OfCorosync(string text)
     {
         var sections = new CorosyncFile(name: "", text).Sections;
+        // The first section holds whatever stands outside all braces, which is nothing in a real corosync.conf.
         var hasTextOutside = sections[0].Values.Count > 0 || sections[0].Skipped.Count > 0;
         return new(!hasTextOutside, Resources: 0);
     }
@@ -98,6 +102,7 @@ internal readonly partial record struct FormatTrial(bool IsParsed, int Resources
     [GeneratedRegex(@"\bprimitive\s+[\w.-]+\s")]
     private static partial Regex CrmResource();
 
+    /// <summary>Matches a line that has only a shell variable assignment, a comment, both, or neither.</summary>
     [GeneratedRegex("""^\s*((export )?\w+=("[^"]*"|'[^']*'|\S*)\s*)?(#.*)?$""")]
     private static partial Regex SbdLine();
 }

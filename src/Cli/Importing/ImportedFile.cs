@@ -26,10 +26,15 @@ internal static class ImportedFile
             if (previous != name && members.Exists(node => node.Name == name))
                 throw new CommandFailure(
                     ExitCode.BadConfiguration, $"Ocf cannot call a node '{previous}'; first rename it in Pacemaker");
-        foreach (var (name, id) in imported.CorosyncIds.Where(_ => !KeepsIds(imported)))
+        var changedIds = imported.CorosyncIds.Where(_ => !KeepsIds(imported)); // Either all ids change, or none.
+        foreach (var (name, id) in changedIds)
+        {
+            var newId = whole.FindNode(name)?.Index + 1;
             terminal.Error.WriteLine(
-                $"warning: {name} gets the nodeid {whole.FindNode(name)?.Index + 1} for {id}, because Ocf has only the "
+                $"warning: {name} gets the nodeid {newId} for {id}, because Ocf has only the "
                 + $"ids 1 to {NodeSet.Capacity}; set its permanent attributes in Pacemaker again [setup]");
+        }
+
         var cluster = new ClusterConfiguration(
             whole.Name, [.. members.Select(node => node with { Attributes = [], Utilization = [] })], whole.Quorum,
             whole.Timing, ClusterProperties.Default with { FencingEnabled = false }, Fencing: [], Groups: [])
@@ -59,7 +64,9 @@ internal static class ImportedFile
         var free = new Queue<uint>(Enumerable.Sequence<uint>(1, NodeSet.Capacity, 1).Except(ids.Values));
         foreach (var (place, name) in cluster.Names.Index())
         {
-            var number = (ids.TryGetValue(name, out var id) ? id : free.Dequeue()) - 1;
+            var corosyncId = ids.TryGetValue(name, out var id) ? id : free.Dequeue();
+            // Corosync ids start at 1, and node numbers at 0. A number equal to the node's position is the default.
+            var number = corosyncId - 1;
             if (number != place) nodes = nodes.Put(name, "number", $"{number}");
         }
 

@@ -10,6 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static partial class InputFormat
 {
+    /// <summary>How many characters at the beginning of a text are searched for signs of a format.</summary>
     public const int HeadLength = 64 << 10;
 
     public const string Query = "'cibadmin --query > cib.xml' on a node saves the CIB";
@@ -23,9 +24,10 @@ internal static partial class InputFormat
         var candidates = Candidates(text.Length > CibText.MaxLength ? Head(text) : text).ToList();
         if (candidates.Count <= 1) return candidates is [var only] ? only.Kind : InputKind.Unknown;
 
-        var trials = candidates.ConvertAll(each => (each.Kind, each.ReadsComments, Result: each.Try()));
+        var trials = candidates.ConvertAll(each => (each.Kind, ReadsComments: each.ReadsComments, Result: each.Try()));
         // The YAML parser accounts for every line, whereas the readers of scripts skip what they do not know.
         if (trials.Exists(each => each is { Kind: InputKind.Yaml, Result.IsParsed: true })) return InputKind.Yaml;
+        // Read '#' as a shell prompt only if no other candidate shows that it begins a comment.
         if (trials.Exists(each => !each.ReadsComments && HasComments(each.Kind, each.Result)))
             trials.RemoveAll(each => each.ReadsComments);
         return trials.MaxBy(each => (each.Result.Resources, each.Result.IsParsed)).Kind;
@@ -37,6 +39,7 @@ internal static partial class InputFormat
     /// </summary>
     public static bool MayBeYaml(string text) => Of(text) is InputKind.Yaml or InputKind.Unknown;
 
+    /// <summary>Returns the first file of this kind, with pasted shell prompts removed, or null.</summary>
     public static (string Path, string Text)? Find(IEnumerable<(string Path, string Text)> files, InputKind kind) =>
         files.FirstOrDefault(file => Of(file.Text) == kind) is { Path: not null } found
             ? (found.Path, Paste.WithoutPrompts(found.Text))
@@ -114,6 +117,7 @@ internal static partial class InputFormat
     private sealed record Candidate(InputKind Kind, Func<FormatTrial> Try, bool ReadsComments = false);
 }
 
+/// <summary>The file formats that <see cref="InputFormat"/> tells apart.</summary>
 internal enum InputKind
 {
     Unknown,

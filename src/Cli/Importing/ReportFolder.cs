@@ -23,6 +23,7 @@ internal static partial class ReportFolder
         var files = new List<(string Path, string Text)> { (cib, ClusterText.Read(cib, terminal)) };
         foreach (var (name, kind) in Companions)
         {
+            // Prefer the copy that is nearest to the CIB in the folder tree, which is that of the same node.
             var copies = Texts(name).Where(each => InputFormat.Of(each.Text) == kind)
                 .OrderByDescending(each => each.Path.AsSpan().CommonPrefixLength(cib)).ToList();
             files.AddRange(copies.Take(1));
@@ -43,13 +44,18 @@ internal static partial class ReportFolder
     /// </summary>
     private static string NewestCib(string folder, IEnumerable<(string Path, string Text)> copies)
     {
+        // CIBs are ranked by Pacemaker's three version counters. On a tie, that of the coordinator (DC) wins.
         var cibs = (
             from copy in copies
             where InputFormat.Of(copy.Text) == InputKind.Xml
             let root = Root().Match(copy.Text).Value
-            select (copy.Path, Cluster: ValueIn(ClusterName().Match(copy.Text).Value, "value"), Rank: (
-                Number(root, "admin_epoch"), Number(root, "epoch"), Number(root, "num_updates"),
-                File.Exists(Path.Join(Path.GetDirectoryName(copy.Path), "DC"))))).ToList();
+            let clusterName = ValueIn(ClusterName().Match(copy.Text).Value, "value")
+            let rank = (
+                Number(root, "admin_epoch"),
+                Number(root, "epoch"),
+                Number(root, "num_updates"),
+                File.Exists(Path.Join(Path.GetDirectoryName(copy.Path), "DC")))
+            select (copy.Path, Cluster: clusterName, Rank: rank)).ToList();
         if (cibs.Where(each => each.Cluster != "").DistinctBy(each => each.Cluster).ToList() is [var a, var b, ..])
             throw Refusal($"{a.Path} and {b.Path} are of different clusters; name the folder of one");
         return cibs is []

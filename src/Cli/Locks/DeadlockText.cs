@@ -31,26 +31,48 @@ internal static class DeadlockText
                 + $"refused '{LockText.PathOf(victim)}', because these waited for each other: {victim.Cycle}.";
     }
 
+    /// <summary>Finds cycles in the wait-for graph of the requests, by an iterative depth-first search.</summary>
     private static IEnumerable<List<LockEntry>> FindCycles(IReadOnlyList<LockEntry> entries)
     {
         var byName = entries.ToLookup(entry => entry.Name);
         var waits = entries.Where(entry => entry.Wanted is not null).ToLookup(PartyOf);
-        IEnumerable<LockEntry> Awaited(LockEntry entry) => byName[entry.Name].SelectMany(other =>
-            other.Blocks(entry) && !other.IsOrphan ? waits[PartyOf(other)] : IsAhead(other, entry) ? [other] : []);
+
+        // The edges of the graph. A request waits for the requests of each party whose lock blocks it, and for those
+        // that are ahead of it in the queue. An orphan has no client, so it waits for nothing.
+        IEnumerable<LockEntry> Awaited(LockEntry entry)
+        {
+            foreach (var other in byName[entry.Name])
+            {
+                if (other.Blocks(entry) && !other.IsOrphan)
+                {
+                    foreach (var request in waits[PartyOf(other)]) yield return request;
+                }
+                else if (IsAhead(other, entry))
+                {
+                    yield return other;
+                }
+            }
+        }
 
         var seen = new HashSet<LockEntry>();
-        foreach (var start in waits.SelectMany(party => party).Where(seen.Add))
-            for (List<LockEntry> path = [start]; path is [.., var last];)
+        foreach (var start in waits.SelectMany(party => party))
+        {
+            if (!seen.Add(start)) continue;
+            List<LockEntry> path = [start];
+            while (path is [.., var last])
             {
-                if (Awaited(last).FirstOrDefault(seen.Add) is { } next)
+                if (Awaited(last).FirstOrDefault(each => !seen.Contains(each)) is { } next)
                 {
+                    seen.Add(next);
                     path.Add(next);
                     continue;
                 }
 
+                // No unvisited request is left. An edge back into the current path closes a cycle.
                 if (Awaited(last).FirstOrDefault(path.Contains) is { } again) yield return path[path.IndexOf(again)..];
                 path.RemoveAt(path.Count - 1);
             }
+        }
     }
 
     /// <summary>
@@ -61,6 +83,7 @@ internal static class DeadlockText
         other.Wanted is not null && entry.Range is null && other.HasNameOf(entry)
         && (other.Mode is not null, other.Waits).CompareTo((entry.Mode is not null, entry.Waits)) > 0;
 
+    /// <summary>Returns who holds or waits: the entry's transaction, or its client if it names none.</summary>
     private static string PartyOf(LockEntry entry) => entry.Owner == "" ? LockText.NameOf(entry) : entry.Owner;
 
     private static object StateOf(LockEntry entry) => (entry.Node, entry.Number, entry.Token, entry.Wanted);

@@ -92,7 +92,10 @@ internal static class LockCommand
         return command;
     }
 
-    /// <summary>Opens a restricted lockspace too, if the user may.</summary>
+    /// <summary>
+    /// Opens an existing lockspace, or returns null if there is none. If that is refused, it tries again as an
+    /// administrator, who may open a restricted lockspace.
+    /// </summary>
     private static async Task<Lockspace?> TryOpenAsync(Cluster cluster, string name, CancellationToken stop)
     {
         try

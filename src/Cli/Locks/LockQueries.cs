@@ -24,9 +24,14 @@ internal static class LockQueries
 
     public static Command Deadlocks(Terminal terminal) => Create(
         terminal, "deadlocks", "Show current deadlocks, and those that the cluster has broken", arguments: [],
-        async (_, find) => DeadlockText.Explain(
-            await find(new LockFilter(LockSelection.Contended)), await find(new LockFilter(LockSelection.Contended)),
-            await find(new LockFilter(LockSelection.Victims))));
+        async (_, find) =>
+        {
+            // List twice, because only requests that appear in both listings count.
+            var earlier = await find(new LockFilter(LockSelection.Contended));
+            var later = await find(new LockFilter(LockSelection.Contended));
+            var victims = await find(new LockFilter(LockSelection.Victims));
+            return DeadlockText.Explain(earlier, later, victims);
+        });
 
     public static Command Spaces(Terminal terminal) => Create(
         terminal,
@@ -35,9 +40,18 @@ internal static class LockQueries
         arguments: [],
         async (_, find) =>
             from entry in (await find(new LockFilter(LockSelection.Spaces))).Entries
-            let state = entry.IsOrphan ? "has left orphans" : entry.Mode is null ? "waits to open it" : "has it open"
-            select $"{entry.Space}: {LockText.NameOf(entry)} {state}");
+            select $"{entry.Space}: {LockText.NameOf(entry)} {DescribeSpaceUse(entry)}");
 
+    private static string DescribeSpaceUse(LockEntry entry)
+    {
+        if (entry.IsOrphan) return "has left orphans";
+        return entry.Mode is null ? "waits to open it" : "has it open";
+    }
+
+    /// <summary>
+    /// Creates a query command with the option <c>--space</c>. <paramref name="describe"/> receives a function that
+    /// finds locks in that lockspace, and returns the lines to print.
+    /// </summary>
     private static Command Create(
         Terminal terminal, string name, string description, Argument[] arguments,
         Func<ParseResult, Func<LockFilter, Task<LockList>>, Task<IEnumerable<string>>> describe)

@@ -28,7 +28,6 @@ internal static class LockText
                     + $"because {Why(entry, list)}.";
     }
 
-    /// <summary>Why a request waits.</summary>
     public static string Why(LockEntry entry, LockList list)
     {
         if (list.IsTooEarly) return "no lock is granted until all nodes have been members at once, with this release";
@@ -47,9 +46,13 @@ internal static class LockText
     public static string NameOf(LockEntry entry) => $"{entry.Program} on {entry.Node}";
 
     /// <summary>Such as <c>shop:orders > 17[0..9]</c>: lockspace, parents, name and range.</summary>
-    public static string PathOf(LockEntry entry) =>
-        (entry.Space == "" ? "" : $"{entry.Space}:") + string.Join(" > ", [.. entry.Parents, entry.Name])
-        + (entry.Range is { } range ? $"[{range.First}..{(range.Last >= long.MaxValue ? "" : range.Last)}]" : "");
+    public static string PathOf(LockEntry entry)
+    {
+        var spacePrefix = entry.Space == "" ? "" : $"{entry.Space}:";
+        var path = spacePrefix + string.Join(" > ", [.. entry.Parents, entry.Name]);
+        if (entry.Range is not { } range) return path;
+        return path + $"[{range.First}..{(range.Last >= long.MaxValue ? "" : range.Last)}]";
+    }
 
     /// <summary>Formats a lock as one line of a list.</summary>
     public static string Line(LockEntry entry)

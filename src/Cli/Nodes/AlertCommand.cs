@@ -30,7 +30,8 @@ internal static class AlertCommand
             throw new CommandFailure(ExitCode.Usage, wrong);
         try
         {
-            var (refusal, results) = (await cluster.CallAsync<AlertsAnswered>(new TestAlert(id ?? ""), stop)).Parts[0];
+            var answer = await cluster.CallAsync<AlertsAnswered>(new TestAlert(id ?? ""), stop);
+            var (refusal, results) = answer.Parts[0];
             if (refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, refusal);
             foreach (var (target, fault, output) in results)
             {

@@ -58,7 +58,10 @@ internal static class AttributeCommand
         return command.With(node, transient, remove, dryRun);
     }
 
-    /// <summary>pcs takes <c>NODE NAME=VALUE</c>, which would set an attribute that is named after the node.</summary>
+    /// <summary>
+    /// Fails if the arguments follow the syntax of pcs, <c>NODE NAME=VALUE</c>. Here that would set an attribute that
+    /// is named after the node.
+    /// </summary>
     private static async Task RefuseFormOfPcsAsync(
         string first, string name, string value, string? socket, CancellationToken stop)
     {
@@ -72,6 +75,10 @@ internal static class AttributeCommand
         ? name
         : throw new CommandFailure(ExitCode.Usage, "the name of an attribute is not empty, and has no '/'");
 
+    /// <summary>
+    /// Prints one attribute, or all of the node's if the name is empty. A value in the cluster's state hides one of the
+    /// same name in the cluster file.
+    /// </summary>
     private static async Task ShowAsync(
         Cluster cluster, AttributeName meant, Terminal terminal, CancellationToken stop)
     {

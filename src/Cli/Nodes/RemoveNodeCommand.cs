@@ -35,6 +35,7 @@ internal static class RemoveNodeCommand
         return command;
     }
 
+    /// <summary>Implements <c>--wiped</c>: clears the tombstone that the cluster keeps for a removed node.</summary>
     private static async Task ClearAsync(RunningCluster cluster, string name, bool isDryRun, Terminal terminal)
     {
         var decided = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
@@ -58,6 +59,8 @@ internal static class RemoveNodeCommand
         if (name == status.Details.Node)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"nothing was changed: this is {name}; run the command on a node that stays");
+
+        // Print how the configuration would differ, and the cluster's objections to the removal.
         var file = EditCommand.Change(new RemoveNode(name), running.File);
         var difference = new ConfigurationDifference(
             ConfigurationApplier.Read(running.File, "the running configuration").Cluster,
@@ -89,6 +92,7 @@ internal static class RemoveNodeCommand
         if (status.HasMember(name)) await previews.GuardAsync(leave);
         else if (terminal.MayAsk) await ChangePreview.ConfirmAsync(cluster, file, running.Revision, options, terminal);
         if (terminal.MayAsk) cluster.RestartTimeout();
+
         var revision = (await removal.RunAsync()).Revision;
         var change = new AppliedChange(cluster, revision, difference);
         await change.AwaitInForceAsync();
@@ -96,8 +100,11 @@ internal static class RemoveNodeCommand
             terminal.Output.WriteLine($"leave {name}: {DescribeLeave(name, status, await cluster.StatusAsync())}");
         terminal.Output.WriteLine($"change {revision} is in force");
         if (!parsed.GetValue<bool>("--no-wait"))
-            terminal.Output.WriteLine(
-                await change.AwaitCarriedOutAsync(subject: null) is { } why ? $"done, but {why}" : "done");
+        {
+            var why = await change.AwaitCarriedOutAsync(subject: null);
+            terminal.Output.WriteLine(why is null ? "done" : $"done, but {why}");
+        }
+
         terminal.Output.WriteLine($"{name} still has the key; run 'ocf cluster destroy' there");
         terminal.Output.WriteLine(
             $"then run here: ocf node remove --wiped {name}, or ocf cluster rotate-key if the machine is gone");

@@ -10,6 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class TicketCommand
 {
+    /// <summary>The subcommands that change a ticket, and the state that each sets. Null removes the state.</summary>
     private static readonly (string Word, string? State, string Description)[] Changes =
     [
         ("grant", AttributeName.Granted, "Let this cluster run the resources of a ticket"),
@@ -32,6 +33,7 @@ internal static class TicketCommand
                 return;
             }
 
+            // Manual tickets are stored as attributes, with the ticket's name as their owner.
             foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
                 if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner)
                     && arbitrated.All(each => each.Ticket != name.Owner))
@@ -47,6 +49,9 @@ internal static class TicketCommand
         var isGrant = state == AttributeName.Granted;
         var noWait = new Option<bool>("--no-wait") { Description = "End when the arbiters have stored the command" };
         var force = new Option<bool>("--force") { Description = "Do not check other sites before the first grant" };
+        Option[] options = [dryRun];
+        if (isGrant) options = [dryRun, noWait, force];
+        else if (state is null) options = [dryRun, noWait];
         return ClientCommand.Create(word, description, [name], async (parsed, cluster, stop) =>
         {
             var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
@@ -78,8 +83,9 @@ internal static class TicketCommand
             if (isArbitrated && !isAccepted)
                 await WaitAsync(tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
             terminal.Output.WriteLine($"{what}: {(isAccepted ? "accepted" : "done")}");
-        }, ConfirmAsync).With(isGrant ? [dryRun, noWait, force] : state is null ? [dryRun, noWait] : [dryRun]);
+        }, ConfirmAsync).With(options);
 
+        // Only a revocation needs a check for harmful consequences.
         async Task ConfirmAsync(ParseResult parsed, CancellationToken stop)
         {
             var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
@@ -94,9 +100,10 @@ internal static class TicketCommand
         var detail = "see 'ocf ticket list'";
         try
         {
-            while ((await tickets.ListAsync(stop)).FirstOrDefault(each => each.Ticket == id) is var status
-                && status?.State != state)
+            while (true)
             {
+                var status = (await tickets.ListAsync(stop)).FirstOrDefault(each => each.Ticket == id);
+                if (status?.State == state) return;
                 detail = status?.Detail ?? throw new OutcomeUnknownException("the ticket has been removed");
                 await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
             }

@@ -18,10 +18,7 @@ internal static class ChangeCommand
             resource.Arity = ArgumentArity.ZeroOrOne;
             resource.Description = "Its id or group (default: all)";
         }
-        var defaultValue = kind.Subject == OperatorSubject.Node ? "the one asked"
-            : kind.Action == OperatorAction.Move ? "any other, by a ban where it runs"
-            : kind.IsSwitchover ? "the standby with the least lag"
-            : "where it runs";
+        var defaultValue = DescribeDefaultNode(kind);
         var node = new Argument<string?>("NODE")
         {
             Description = $"Which node (default: {defaultValue})",
@@ -70,9 +67,20 @@ internal static class ChangeCommand
         return command;
     }
 
+    /// <summary>Returns the help text for which node a command applies to if it names none.</summary>
+    private static string DescribeDefaultNode(OperatorActionKind kind)
+    {
+        if (kind.Subject == OperatorSubject.Node) return "the one asked";
+        if (kind.Action == OperatorAction.Move) return "any other, by a ban where it runs";
+        return kind.IsSwitchover ? "the standby with the least lag" : "where it runs";
+    }
+
     public static Option<bool> DryRunOption() =>
         new("--dry-run") { Description = "Print what the cluster would do, and change nothing" };
 
+    /// <summary>
+    /// Expands the operator's request into the commands that it implies, and previews or runs them one after another.
+    /// </summary>
     public static async Task SendAsync(
         ClusterCommand asked, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
     {
@@ -95,7 +103,7 @@ internal static class ChangeCommand
 
             Previews.Confirm($"{each}", risks, terminal);
             if (MayHarm(each.Action)) await previews.GuardAsync(PreviewOf(each));
-            // No data is given up before the operator has been shown the loss.
+            // A forced promotion gives up data, so always show the loss to the operator first.
             if (each.Action == OperatorAction.ForcePromote)
                 Previews.Confirm($"{each}", LossOf(each, await previews.GetAsync(PreviewOf(each))), terminal);
             var endsOwnNode = each.Action == OperatorAction.Lock && await IsOwnNodeAsync(each.Node, socket, stop);
@@ -103,6 +111,7 @@ internal static class ChangeCommand
             if (!endsOwnNode) RequireStatus(each, outcome.Status);
             Report(each, outcome, terminal);
             last = outcome.Status;
+            // A move without a target node was turned into a ban, which stays until it is cleared.
             if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
                     $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
@@ -110,7 +119,8 @@ internal static class ChangeCommand
         }
 
         await PacemakerPresence.WarnAsync(asked, socket, terminal, stop);
-        // One command may need the next, as when a group and a member of it are enabled, so only the end counts.
+        // Judge only the last status, because one command may depend on the next, as when both a group and one of its
+        // members are enabled.
         if (Array.Exists(commands, each => FallsShort(each, last)))
             throw new CommandFailure(
                 ExitCode.NotReached,
@@ -120,9 +130,9 @@ internal static class ChangeCommand
     /// <summary>Fails if the status cannot show whether the commanded state is reached.</summary>
     public static void RequireStatus(ClusterCommand command, ClusterStatus? after)
     {
-        // Release 0.1.0 gathers the reports only on the coordinator.
-        if (command.NoWait || !CommandedState.CanFallShort(command.Action)
-            || after is { IsComplete: true } or { IsOfEarlierRelease: true }) return;
+        if (command.NoWait || !CommandedState.CanFallShort(command.Action)) return;
+        // An incomplete status is normal in release 0.1.0, which gathers the reports only on the coordinator.
+        if (after is { IsComplete: true } or { IsOfEarlierRelease: true }) return;
         var silent = after?.Nodes.Where(each => each.IsMember && !each.HasReported).Select(each => each.Name).ToList();
         var why = silent is [_, ..] ? $"no report from {string.Join(", ", silent)}" : "no status from this node";
         throw new CommandFailure(
@@ -154,8 +164,12 @@ internal static class ChangeCommand
     /// <summary>
     /// Returns whether the command targets the local node. A locked node exits, and so returns no status afterwards.
     /// </summary>
-    private static async Task<bool> IsOwnNodeAsync(string? node, string socket, CancellationToken stop) => node is null
-        || (await LocalNode.StatusAsync(socket, stop) is var status && status.Spell(node) == status.Details.Node);
+    private static async Task<bool> IsOwnNodeAsync(string? node, string socket, CancellationToken stop)
+    {
+        if (node is null) return true;
+        var status = await LocalNode.StatusAsync(socket, stop);
+        return status.Spell(node) == status.Details.Node;
+    }
 
     /// <summary>
     /// Returns whether the status shows that the commanded state was not reached. A command that does not wait has no
@@ -190,6 +204,10 @@ internal static class ChangeCommand
         ? preview.Consequences
         : throw new CommandFailure(ExitCode.Unsatisfied, $"{asked}: refused, nothing was changed: {preview.Objection}");
 
+    /// <summary>
+    /// Corrects a preview for the options that its request does not carry. A command with a lifetime always changes
+    /// something, and a forced move is not refused.
+    /// </summary>
     private static Previewed WithOptions(ClusterCommand command, Previewed preview) => preview with
     {
         IsSoAlready = preview.IsSoAlready && command.Lifetime == TimeSpan.Zero,
@@ -222,13 +240,14 @@ internal static class ChangeCommand
 
     private static void Report(ClusterCommand asked, CommandOutcome outcome, Terminal terminal)
     {
-        // Other commands leave a decision that stays in force; a restart has no result but the running resource.
+        // A restart fails if the resource does not run afterwards, because that is its only result. Other commands
+        // leave a decision that stays in force.
         if (asked is { Action: OperatorAction.Restart, Resource: { } id } && outcome is (_, { } status, { } obstacle)
             && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
             throw new CommandFailure(ExitCode.NotReached, $"{asked}: it does not run: {obstacle}");
-        var end = !outcome.HasChanged ? "nothing to change"
-            : asked.NoWait || FallsShort(asked, outcome.Status) ? "accepted"
-            : "done";
+        var end = "nothing to change";
+        if (outcome.HasChanged) end = asked.NoWait || FallsShort(asked, outcome.Status) ? "accepted" : "done";
+        // If the cluster chose the target of a switchover, name it.
         if (asked is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
             end += (from resource in outcome.Status?.Resources ?? []
                     where resource.IsPartOf(clone)
