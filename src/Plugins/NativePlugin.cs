@@ -6,7 +6,9 @@ using Ocf.Nodes;
 
 namespace Ocf.Plugins;
 
-/// <summary>A quorum rule written against <c>ocf/plugin.h</c> (paper 4.8.1).</summary>
+/// <summary>
+/// Loads a C plug-in that implements <c>ocf/plugin.h</c>, and adapts it as a quorum tie-breaker (paper 4.8.1).
+/// </summary>
 internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
 {
     private const uint Abi = 1;

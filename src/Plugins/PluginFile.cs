@@ -12,17 +12,21 @@ namespace Ocf.Plugins;
 internal static partial class PluginFile
 {
     private const int MaxBytes = 64 << 20;
+
+    // AT_EMPTY_PATH makes statx() examine the descriptor itself. The mask is STATX_TYPE | STATX_UID.
     private const int EmptyPath = 0x1000;
     private const uint KindAndOwner = 1 | 8;
 
-    // struct statx has the same layout on every processor.
+    // The size of struct statx, and the offsets of stx_uid and stx_mode. They are the same on every processor.
     private const int StatusLength = 256;
     private const int OwnerAt = 20;
     private const int ModeAt = 28;
+
+    // S_IFMT and S_IFREG.
     private const int KindBits = 0xF000;
     private const int RegularFile = 0x8000;
 
-    // O_NONBLOCK and O_CLOEXEC. Without the former, opening a FIFO would block until it has a writer.
+    // O_NONBLOCK and O_CLOEXEC. Without O_NONBLOCK, opening a FIFO would block until it has a writer.
     private const int NonBlockingOpenFlags = 0x800 | 0x80000;
 
     /// <exception cref="PluginRefused">The path is not a regular file, or another user may have written it.</exception>

@@ -7,7 +7,7 @@ namespace Ocf.Plugins;
 /// The arguments of an assembly's <see cref="PluginAttribute"/>, read from its bytes. Reflection would load the
 /// libraries of all its other attributes too, such as a test framework, which a node does not have.
 /// </summary>
-/// <param name="Export">The name of the type.</param>
+/// <param name="Export">The name of the type that implements the plug-in.</param>
 internal sealed record PluginManifest(int Level, string License, string Export)
 {
     /// <returns>Null if the assembly has no such attribute.</returns>
@@ -20,7 +20,8 @@ internal sealed record PluginManifest(int Level, string License, string Export)
             var attribute = metadata.GetCustomAttribute(handle);
             if (TypeOf(attribute, metadata) != typeof(PluginAttribute).FullName) continue;
             var value = metadata.GetBlobReader(attribute.Value);
-            value.Offset = sizeof(ushort); // The prolog of ECMA-335, II.23.3.
+            // Skip the two-byte prolog (ECMA-335, II.23.3). The constructor's arguments follow it in order.
+            value.Offset = sizeof(ushort);
             return new(value.ReadInt32(), value.ReadSerializedString() ?? "", value.ReadSerializedString() ?? "");
         }
 

@@ -7,14 +7,14 @@ namespace Ocf.Plugins;
 
 /// <summary>
 /// Loads components from a folder of plug-ins (paper 4.8.1). For example, <c>quorum/weight.dll</c> in that folder is
-/// the component <c>quorum: weight</c>. Universes are isolated from each other, so a plug-in that two of them load
-/// exists twice.
+/// the component <c>quorum: weight</c>. Instances of this class are isolated from each other, so an assembly that two
+/// of them load exists twice.
 /// </summary>
 /// <remarks>
-/// The garbage collector unloads an assembly after its last use. Without an assembly, <c>quorum/weight.so</c> is
-/// loaded: once for all universes, and until the process ends.
+/// The garbage collector unloads an assembly after its last use. If there is no assembly, the native library
+/// <c>quorum/weight.so</c> is loaded instead. All instances share it, and it stays loaded until the process ends.
 /// </remarks>
-/// <param name="folder">An absolute path.</param>
+/// <param name="folder">The absolute path of the plug-in folder.</param>
 /// <param name="licenses">SPDX identifiers of the licences that are accepted; all if there are none.</param>
 public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses)
 {
@@ -100,8 +100,12 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     /// <summary>
     /// Returns the name if it is a path component that cannot escape the folder, and otherwise throws.
     /// </summary>
-    private static string Checked(string name) =>
-        name.Length > 0 && name[0] != '.' && name.All(each => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each))
-            ? name
-            : throw new PluginRefused($"'{name}' cannot be the name of a plug-in");
+    private static string Checked(string name)
+    {
+        var isSafe = name.Length > 0 && name[0] != '.' && name.All(IsAllowedInName);
+        if (!isSafe) throw new PluginRefused($"'{name}' cannot be the name of a plug-in");
+        return name;
+    }
+
+    private static bool IsAllowedInName(char each) => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each);
 }

@@ -4,7 +4,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Ocf.Plugins;
 
 /// <summary>
-/// Loads a copy of the bytes that <see cref="PluginFile"/> has checked, so overwriting the file cannot harm a node.
+/// Loads a native plug-in from an in-memory copy of the bytes that <see cref="PluginFile"/> has checked. Overwriting
+/// the file afterwards therefore cannot harm a node.
 /// </summary>
 internal static partial class SharedObject
 {
@@ -29,9 +30,10 @@ internal static partial class SharedObject
         if (BitConverter.ToUInt64(bytes, SectionsAt) > (ulong)bytes.Length)
             throw new PluginRefused($"{path} is truncated; copy it again");
         lock (Loaded)
-            return Loaded.Find(each => each.Bytes.SequenceEqual(bytes)).Library is not 0 and var known
-                ? known
-                : LoadCopy(bytes);
+        {
+            var known = Loaded.Find(each => each.Bytes.SequenceEqual(bytes)).Library;
+            return known != 0 ? known : LoadCopy(bytes);
+        }
     }
 
     private static nint LoadCopy(byte[] bytes)

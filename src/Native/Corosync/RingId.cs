@@ -1,4 +1,7 @@
 namespace Ocf.Native;
 
-/// <summary>The ring id of each library: the id of a view's founder, and its epoch.</summary>
+/// <summary>
+/// Identifies a view in the way that Corosync's C libraries do: by the id of the node that founded the view, and by the
+/// view's epoch.
+/// </summary>
 internal readonly record struct RingId(uint Node, ulong Sequence);

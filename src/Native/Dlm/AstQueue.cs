@@ -20,7 +20,11 @@ internal sealed unsafe class AstQueue : IDisposable
     private static readonly ConcurrentDictionary<int, AstQueue> ByFd = [];
 
     private readonly Mailbox _mailbox = new();
+
+    // The lockspace's monitor, which guards the fields below.
     private readonly object _gate;
+
+    // The handle's own dispatching thread, if the client has started one.
     private Thread? _thread;
     private Thread? _lastDispatcher;
     private long _takeoverAt;
@@ -35,13 +39,18 @@ internal sealed unsafe class AstQueue : IDisposable
 
     public int Fd => _mailbox.Fd;
 
+    /// <summary>Returns the queue that owns a descriptor. Throws <c>EBADF</c> if there is none.</summary>
     public static AstQueue Of(int fd) =>
         ByFd.GetValueOrDefault(fd) ?? throw new ErrnoException(Errno.EBADF, $"{fd} is no descriptor of a lockspace");
 
-    /// <param name="prepare">Runs under the monitor when its turn has come, and returns the routine or zero.</param>
+    /// <summary>Queues an AST. The caller must hold the monitor.</summary>
+    /// <param name="prepare">
+    /// Runs under the monitor just before the AST. Returns the routine to call, or zero to call none.
+    /// </param>
     public void Post(Func<(nint Routine, nint Argument)> prepare)
     {
-        if (_pending++ == 0) PostponeTakeover();
+        if (_pending == 0) PostponeTakeover();
+        _pending++;
         _mailbox.Post(() =>
         {
             (nint Routine, nint Argument) ast;
@@ -60,6 +69,7 @@ internal sealed unsafe class AstQueue : IDisposable
 
     public void Fail(ErrnoException failure) => _mailbox.Fail(failure);
 
+    /// <summary>Runs the pending ASTs on the calling thread, without waiting for more.</summary>
     public void Dispatch()
     {
         lock (_gate) _lastDispatcher = Thread.CurrentThread;
@@ -87,7 +97,13 @@ internal sealed unsafe class AstQueue : IDisposable
         {
             lock (_gate)
             {
-                while (!_isClosed && !isDone() && ClaimTurn() is not 0 and var delay) Monitor.Wait(_gate, delay);
+                while (!_isClosed && !isDone())
+                {
+                    var delay = ClaimTurn();
+                    if (delay == 0) break;
+                    Monitor.Wait(_gate, delay);
+                }
+
                 if (_isClosed || isDone()) return;
             }
 
@@ -118,13 +134,19 @@ internal sealed unsafe class AstQueue : IDisposable
 
     private void PostponeTakeover() => _takeoverAt = Environment.TickCount64 + TakeoverMilliseconds;
 
-    /// <summary>Zero if this thread is to run the next AST, or else the milliseconds to wait.</summary>
+    /// <summary>
+    /// Decides whether this thread may run the next AST. Returns zero if it may, and otherwise the milliseconds to
+    /// wait before asking again.
+    /// </summary>
     private int ClaimTurn()
     {
         if (_pending == 0) return Timeout.Infinite;
         var self = Thread.CurrentThread;
-        if (_mailbox.IsInCallback || (_thread ?? _lastDispatcher ?? self) == self) return 0;
+        var dispatcher = _thread ?? _lastDispatcher ?? self;
+        if (_mailbox.IsInCallback || dispatcher == self) return 0;
         if (_thread is not null) return Timeout.Infinite;
+
+        // Another thread of the client has been dispatching. Take over if it leaves the AST waiting for too long.
         var delay = (int)Math.Max(0, _takeoverAt - Environment.TickCount64);
         if (delay == 0) _lastDispatcher = null;
         return delay;

@@ -6,12 +6,13 @@ namespace Ocf.Native;
 /// Writes the single result of a lock request to its status block, and to those of the cancellations and forced unlocks
 /// that overlapped it.
 /// </summary>
-/// <param name="request">The first call.</param>
-/// <param name="readsValue">Whether a grant copies the value block to the program.</param>
+/// <param name="request">The request that began the operation.</param>
+/// <param name="readsValue">Whether a grant copies the lock's value block to the client.</param>
 internal sealed unsafe class Completion(DlmRequest request, bool readsValue)
 {
     private readonly HashSet<nint> _blocks = [(nint)request.Block];
 
+    /// <summary>The address of the client's completion callback, or zero if none is to be called.</summary>
     public nint Ast { get; set; }
 
     public nint Argument { get; set; }
@@ -19,12 +20,14 @@ internal sealed unsafe class Completion(DlmRequest request, bool readsValue)
     /// <summary>Null until the result is in the status blocks.</summary>
     public int? Status { get; private set; }
 
+    /// <summary>Adds a cancellation or unlock whose status block must receive the same result.</summary>
     public void Join(DlmRequest later)
     {
         _blocks.Add((nint)later.Block);
         if (later.Argument != 0) Argument = later.Argument;
     }
 
+    /// <summary>Writes the result to every status block. A status of zero means that the lock was granted.</summary>
     public void Write(uint id, int status, LockTold? grant)
     {
         var flags = grant?.WasDemoted == true ? StatusBlock.Demoted : 0;

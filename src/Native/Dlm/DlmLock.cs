@@ -2,7 +2,11 @@ using Ocf.Locks;
 
 namespace Ocf.Native;
 
-/// <summary>Implements libdlm's semantics for one lock. Callers must hold the monitor of its lockspace.</summary>
+/// <summary>
+/// Implements libdlm's semantics for one lock, on top of <see cref="AsyncLock"/>. An AST is the client's completion
+/// callback, and a BAST is its callback for when the lock blocks another request. Callers must hold the monitor of the
+/// lockspace.
+/// </summary>
 internal sealed unsafe class DlmLock
 {
     private readonly DlmLockspace _space;
@@ -26,7 +30,8 @@ internal sealed unsafe class DlmLock
     public Completion Request(DlmRequest request)
     {
         var mayWrite = _lock.MayWrite(request.Mode);
-        var readsValue = request.Has(DlmFlags.ValueBlock) && !mayWrite && !(request.Mode < _lock.Grant?.Mode);
+        var isDownConversion = request.Mode < _lock.Grant?.Mode;
+        var readsValue = request.Has(DlmFlags.ValueBlock) && !mayWrite && !isDownConversion;
         var completion = new Completion(request, readsValue)
         {
             Ast = request.IsSynchronous ? 0 : request.Ast,
@@ -34,7 +39,7 @@ internal sealed unsafe class DlmLock
         };
         var operation = request.ToOperation(mayWrite, fault =>
         {
-            // A forced unlock takes the completion over.
+            // A forced unlock reuses this completion, and posts the AST itself.
             if (!_isUnlocking) PostAst(completion, fault, success: 0);
         });
         if (request.Has(DlmFlags.Convert)) Convert(request, operation);
@@ -42,12 +47,14 @@ internal sealed unsafe class DlmLock
         _last = request;
         request.Block->LockId = _id;
         request.Block->Status = StatusBlock.InProgress;
-        return _pending = completion;
+        _pending = completion;
+        return completion;
     }
 
     /// <summary>Unlocks the lock or cancels its pending request. Returns null if there is nothing to cancel.</summary>
     public Completion? Unlock(DlmRequest request)
     {
+        // After the lockspace has failed, the unlock throws, but it still counts as giving up the lock.
         if (_space.Client.Failure is not null && !request.Has(DlmFlags.Cancel)) _space.Forget(_id);
         _space.Client.ThrowIfFailed();
         if (_isUnlocking) throw new ErrnoException(Errno.EINPROGRESS, "the lock is being unlocked");
@@ -74,6 +81,7 @@ internal sealed unsafe class DlmLock
 
     public void Cancel(Errno reason) => _lock.Cancel(reason);
 
+    /// <summary>Queues a BAST, which runs only if the lock is then still held and still blocks that mode.</summary>
     public void PostBast(LockMode wanted)
     {
         if (_last.Bast == 0) return;
@@ -83,6 +91,7 @@ internal sealed unsafe class DlmLock
 
     private void Convert(DlmRequest request, LockOperation operation)
     {
+        // After the lockspace has failed, the conversion throws, but one to NL still counts as giving up the lock.
         if (_space.Client.Failure is not null && request.Mode == LockMode.Null)
             _space.Guard.SetHeld(_id, isHeld: false);
         if (request.Has(DlmFlags.QueueConversion) && _lock.Covers(request.Mode))
@@ -108,17 +117,23 @@ internal sealed unsafe class DlmLock
         }
     }
 
+    /// <summary>
+    /// Queues the completion AST. The status is <paramref name="success"/> if there is no error, and else the errno.
+    /// </summary>
     private void PostAst(Completion completion, ErrnoException? fault, int success)
     {
         _pending = null;
         var grant = _lock.Grant;
         _space.Asts.Post(() =>
         {
-            // A grant that was lost while it waited here must not be reported.
-            var errno = (fault ?? (grant is null ? null : _space.Client.Failure))?.Errno;
+            // Do not report a grant if the lockspace has failed while this AST was queued, because the lock is lost.
+            var error = fault;
+            if (error is null && grant is not null) error = _space.Client.Failure;
+            var errno = error?.Errno;
             if (grant is null) _space.Forget(_id);
             else if (_space.Client.Failure is null) _space.Guard.SetHeld(_id, grant.Mode > LockMode.Null);
-            completion.Write(_id, errno == Errno.ECANCELED ? StatusBlock.Cancelled : (int?)errno ?? success, grant);
+            var status = errno == Errno.ECANCELED ? StatusBlock.Cancelled : (int?)errno ?? success;
+            completion.Write(_id, status, grant);
             return (completion.Ast, completion.Argument);
         });
     }

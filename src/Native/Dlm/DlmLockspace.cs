@@ -14,8 +14,9 @@ internal sealed unsafe class DlmLockspace : IDisposable
     // Start at a random id, so that a stale lock id from a closed handle does not match a lock of a new one.
     private uint _lastId = (uint)Random.Shared.Next();
 
-    /// <param name="name">Empty for the default lockspace.</param>
-    /// <param name="open">Opens or creates it.</param>
+    /// <summary>Connects to the node and opens the lockspace. Blocks until that is done.</summary>
+    /// <param name="name">The lockspace's name; empty for the default lockspace.</param>
+    /// <param name="open">Opens or creates the lockspace on the node.</param>
     public DlmLockspace(string name, Func<NodeLockspace, Task> open)
     {
         var grace = LossGuard.ReadGrace();
@@ -45,14 +46,24 @@ internal sealed unsafe class DlmLockspace : IDisposable
 
     public LossGuard Guard { get; }
 
+    /// <summary>Requests a new lock or a conversion, and waits for the result if the request is synchronous.</summary>
     public void Lock(DlmRequest request, void* name, uint length)
     {
         request.CheckLock();
         Completion completion;
         lock (Client.Gate)
-            completion = request.Has(DlmFlags.Convert)
-                ? Find(request.Block->LockId).Request(request)
-                : Add(LockName.Of(Arguments.Bytes(name, Math.Min(length, int.MaxValue))), request);
+        {
+            if (request.Has(DlmFlags.Convert))
+            {
+                completion = Find(request.Block->LockId).Request(request);
+            }
+            else
+            {
+                var nameBytes = Arguments.Bytes(name, Math.Min(length, int.MaxValue));
+                completion = Add(LockName.Of(nameBytes), request);
+            }
+        }
+
         if (request.IsSynchronous) Await(completion, success: 0);
     }
 
@@ -73,6 +84,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
         }
     }
 
+    /// <summary>Releases the orphan locks of a node or of one of its processes.</summary>
     public void Purge(int nodeId, int processId) => Await(() => _node.PurgeAsync(nodeId, processId));
 
     public void Forget(uint id)
@@ -81,6 +93,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
         Guard.SetHeld(id, isHeld: false);
     }
 
+    /// <summary>Throws <c>EBUSY</c> if the lockspace has locks on this node.</summary>
     public void CheckUnused()
     {
         if (Client.Failure is null) Await(_node.CheckUnusedAsync);
@@ -109,6 +122,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
 
     private Completion Add(string name, DlmRequest request)
     {
+        // Find the next unused id. Ids run from 1 to int.MaxValue, and then wrap around.
         do _lastId = _lastId % int.MaxValue + 1;
         while (_locks.ContainsKey(_lastId));
         var added = new DlmLock(this, _lastId, name, request);
@@ -117,12 +131,16 @@ internal sealed unsafe class DlmLockspace : IDisposable
         return completion;
     }
 
-    private DlmLock Find(uint id) => _locks.GetValueOrDefault(id)
-        ?? throw Client.Failure ?? new ErrnoException(id == 0 ? Errno.EINVAL : Errno.ENOENT, $"there is no lock {id}");
+    private DlmLock Find(uint id)
+    {
+        if (_locks.GetValueOrDefault(id) is { } found) return found;
+        throw Client.Failure ?? new ErrnoException(id == 0 ? Errno.EINVAL : Errno.ENOENT, $"there is no lock {id}");
+    }
 
     private void Await(Completion completion, int success)
     {
         Asts.RunUntil(() => completion.Status is not null);
+        // The status is still null if the handle was closed during the wait.
         var status = completion.Status ?? (int)Errno.EBADF;
         if (status != 0 && status != success) throw new ErrnoException((Errno)status, "the request has failed");
     }
@@ -131,6 +149,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
     {
         Client.ThrowIfFailed();
         var task = call();
+        // WaitAny does not throw the task's exception, so a failure of the whole lockspace is reported first.
         Task.WaitAny(task);
         Client.ThrowIfFailed();
         task.GetAwaiter().GetResult();

@@ -5,7 +5,11 @@ namespace Ocf.Native;
 /// <summary>The functions of <c>libdlm.h</c> for lockspaces, dispatch and versions.</summary>
 internal static unsafe class DlmLockspaceExports
 {
+    // The DLM_LSFL_ flags of dlm_new_lockspace.
     private const uint TimeWarnings = 2, FileSystem = 4, Exclusive = 8;
+
+    // The read and write permission bits for the group and for others. A mode without any restricts the lockspace to
+    // administrators.
     private const uint GroupAndOthers = 0b000_110_110;
 
     [UnmanagedCallersOnly(EntryPoint = "dlm_create_lockspace")]
@@ -76,6 +80,7 @@ internal static unsafe class DlmLockspaceExports
         *patch = 2;
     }
 
+    /// <summary>Opens a lockspace and returns its new handle. On failure, sets errno and returns NULL.</summary>
     private static nint Add(byte* name, Func<NodeLockspace, Task> open) =>
         Math.Max(0, Posix.Call(() => Handles.Add(new DlmLockspace(Name(name), open))));
 
@@ -87,6 +92,7 @@ internal static unsafe class DlmLockspaceExports
         _ => throw new ErrnoException(Errno.EINVAL, $"unknown flags: {flags}"),
     };
 
+    /// <summary>Reads the name of a lockspace. Returns an empty string for the default lockspace.</summary>
     private static string Name(byte* name) => Arguments.Text(name) switch
     {
         "" => throw new ErrnoException(Errno.EINVAL, "the name of a lockspace must not be empty"),

@@ -4,12 +4,16 @@ using static Ocf.Native.DlmFlags;
 
 namespace Ocf.Native;
 
-/// <summary>The arguments of a call that locks, converts, unlocks or cancels.</summary>
+/// <summary>
+/// Holds the arguments of a libdlm call that locks, converts, unlocks or cancels. Validates them, and translates them
+/// into a <see cref="LockOperation"/>.
+/// </summary>
 internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFlags flags)
 {
     /// <summary>The longest timeout, because a .NET timer is limited to 49 days.</summary>
     private const ulong MaxCentiseconds = 49 * TimeSpan.SecondsPerDay * 100;
 
+    /// <summary>Pairs each libdlm flag with the equivalent flag of Ocf's lock manager.</summary>
     private static readonly (DlmFlags Given, LockFlags Meant)[] Translations =
     [
         (QueueConversion, LockFlags.QueueConversion), (InvalidateValue, LockFlags.InvalidateValue),
@@ -20,6 +24,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
         (AlternativeCw, LockFlags.OrConcurrentWrite),
     ];
 
+    /// <summary>All the flags that a lock or convert request may have.</summary>
     private static readonly DlmFlags LockingFlags = Translations.Aggregate(
         NoQueue | DlmFlags.Convert | ValueBlock | DlmFlags.Timeout | Wait, (all, each) => all | each.Given);
 
@@ -27,12 +32,15 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
 
     public StatusBlock* Block => block;
 
+    /// <summary>The address of the client's completion callback, or zero.</summary>
     public nint Ast { get; init; }
 
+    /// <summary>The address of the callback for when the lock blocks another request, or zero.</summary>
     public nint Bast { get; init; }
 
     public nint Argument { get; init; }
 
+    /// <summary>The transaction that owns the lock, for deadlock detection; empty for none.</summary>
     public string Owner { get; init; } = "";
 
     public ulong? Centiseconds { get; init; }
@@ -42,6 +50,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     /// </summary>
     public bool IsSynchronous => Has(Wait | Orphan);
 
+    /// <summary>Whether at least one of these flags is set.</summary>
     public bool Has(DlmFlags any) => (flags & any) != 0;
 
     /// <summary>
@@ -65,16 +74,29 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
             "TIMEOUT needs dlm_ls_lockx with a timeout of at most 49 days");
     }
 
-    public void CheckUnlock() => Check(Wait | ValueBlock | (Has(Cancel) ? Cancel : InvalidateValue | ForceUnlock));
+    public void CheckUnlock()
+    {
+        var operationFlags = Has(Cancel) ? Cancel : InvalidateValue | ForceUnlock;
+        Check(Wait | ValueBlock | operationFlags);
+    }
 
     public LockOperation ToOperation(bool mayWrite, Action<ErrnoException?> completed) => new(completed)
     {
         Mode = mode,
         Flags = Translations.Aggregate(LockFlags.None, (all, each) => Has(each.Given) ? all | each.Meant : all),
         Value = mayWrite && Has(ValueBlock) ? new Payload(block->Value.ToArray()) : null,
-        Wait = TimeSpan.FromMilliseconds(
-            Has(NoQueue | Orphan) ? 0 : Has(DlmFlags.Timeout) ? Math.Max(1, 10 * (long)(Centiseconds ?? 0)) : -1),
+        Wait = GetWaitLimit(),
     };
+
+    private TimeSpan GetWaitLimit()
+    {
+        if (Has(NoQueue | Orphan)) return TimeSpan.Zero;
+        if (!Has(DlmFlags.Timeout)) return System.Threading.Timeout.InfiniteTimeSpan;
+
+        // Wait at least a millisecond, because zero would mean that the request must not be queued.
+        var milliseconds = 10 * (long)(Centiseconds ?? 0);
+        return TimeSpan.FromMilliseconds(Math.Max(1, milliseconds));
+    }
 
     private void Check(DlmFlags allowed)
     {

@@ -15,6 +15,7 @@ internal static class Lockspaces
         }
     }
 
+    /// <summary>Returns the lockspace of a handle. Throws <c>EINVAL</c> if the handle is unknown.</summary>
     public static DlmLockspace Of(nint handle)
     {
         try

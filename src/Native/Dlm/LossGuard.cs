@@ -7,7 +7,8 @@ namespace Ocf.Native;
 
 /// <summary>
 /// Terminates a process that keeps a lost lock beyond a grace period. A libdlm client assumes that it is fenced before
-/// its locks go to another, but Ocf also reassigns them when a lease expires, and when a node restarts or leaves.
+/// its locks go to another client. Ocf, however, also reassigns locks when a lease expires, and when a node restarts or
+/// leaves.
 /// </summary>
 internal sealed class LossGuard(LockspaceClient client, TimeSpan grace) : IDisposable
 {
@@ -18,26 +19,42 @@ internal sealed class LossGuard(LockspaceClient client, TimeSpan grace) : IDispo
     /// </summary>
     private const int DefaultMilliseconds = 100;
 
+    // EX_UNAVAILABLE of sysexits.h, and the file descriptor of standard error.
     private const int ExitUnavailable = 69, StandardError = 2;
 
     // The locks that the client has been told it holds in a mode above NL.
     private readonly HashSet<uint> _held = [];
+
+    // Cancelled when the guard stops, which ends the leave watch and so lets a leaving node continue.
     private readonly CancellationTokenSource _safe = new();
     private Timer? _timer;
 
-    public static TimeSpan ReadGrace() => TimeSpan.FromMilliseconds(
-        Environment.GetEnvironmentVariable(Variable) is not { } text ? DefaultMilliseconds
-        : int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= -1 ? number
-        : throw new ErrnoException(Errno.EINVAL, Print($"{Variable} is in milliseconds, or -1, not '{text}'")));
+    /// <summary>Reads the grace period from the environment. A value of -1 means that it never ends.</summary>
+    public static TimeSpan ReadGrace()
+    {
+        var text = Environment.GetEnvironmentVariable(Variable);
+        if (text is null) return TimeSpan.FromMilliseconds(DefaultMilliseconds);
+        if (int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= -1)
+            return TimeSpan.FromMilliseconds(number);
+        throw new ErrnoException(Errno.EINVAL, Print($"{Variable} is in milliseconds, or -1, not '{text}'"));
+    }
 
     public bool IsHeld(uint id) => _held.Contains(id);
 
     public void SetHeld(uint id, bool isHeld)
     {
-        if (isHeld) _held.Add(id);
-        else if (_held.Remove(id) && _held.Count == 0 && client.Failure is not null) Dispose();
+        if (isHeld)
+        {
+            _held.Add(id);
+            return;
+        }
+
+        // After a failure, the guard stops as soon as the client gives up its last lock.
+        var wasHeld = _held.Remove(id);
+        if (wasHeld && _held.Count == 0 && client.Failure is not null) Dispose();
     }
 
+    /// <summary>Starts the grace period when the lockspace fails, or stops the guard if no lock is held.</summary>
     public void OnFailed(ErrnoException failure)
     {
         if (_held.Count == 0) Dispose();
@@ -51,7 +68,7 @@ internal sealed class LossGuard(LockspaceClient client, TimeSpan grace) : IDispo
     /// </summary>
     public Task WatchLeaveAsync(Cluster cluster)
     {
-        // A resource keeps its locks for its stop action, which comes between that step and the leave.
+        // Do not watch in a resource's process. It needs its locks until its stop action, which runs after that step.
         if (Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE") is not null) return Task.CompletedTask;
         var registered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         return Task.WhenAny(registered.Task, FollowLeaveAsync(cluster, registered)).Unwrap();
@@ -78,6 +95,7 @@ internal sealed class LossGuard(LockspaceClient client, TimeSpan grace) : IDispo
         {
             if (leave.Step == LeaveStep.Start) client.Fail(new(Errno.ENOLCK, "the node leaves the cluster"));
             registered.TrySetResult();
+            // Hold up the leave at this step until the client has given up its locks.
             if (leave.Step == LeaveStep.Start) await Task.Delay(Timeout.Infinite, _safe.Token).ConfigureAwait(false);
         }
     }
@@ -95,8 +113,8 @@ internal sealed class LossGuard(LockspaceClient client, TimeSpan grace) : IDispo
     }
 
     /// <summary>
-    /// Writes to standard error directly, because <c>Console</c> would install signal handlers and block on a full
-    /// pipe.
+    /// Writes a message to standard error, and returns it. Avoids <c>Console</c>, which would install signal handlers
+    /// and block on a full pipe.
     /// </summary>
     private static string Print(string message)
     {

@@ -37,7 +37,9 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 
     public async Task CheckUnusedAsync()
     {
-        if ((await ListAsync(await NameOfAsync(0).ConfigureAwait(false)).ConfigureAwait(false)).Any())
+        var localNode = await NameOfAsync(0).ConfigureAwait(false);
+        var locks = await ListAsync(localNode).ConfigureAwait(false);
+        if (locks.Any())
             throw new ErrnoException(Errno.EBUSY, "the lockspace has locks on this node");
     }
 
@@ -46,9 +48,11 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     {
         // Skip the default lockspace, whose orphans may belong to clients that do not use libdlm.
         if (client.Name == "") return;
-        await PurgeAsync(await NameOfAsync(0).ConfigureAwait(false), program: "").ConfigureAwait(false);
+        var localNode = await NameOfAsync(0).ConfigureAwait(false);
+        await PurgeAsync(localNode, program: "").ConfigureAwait(false);
     }
 
+    /// <summary>Releases the orphan locks that processes have left on a node. Keeps the anchor.</summary>
     /// <param name="nodeId">Zero for this node.</param>
     /// <param name="processId">Zero for all processes.</param>
     public async Task PurgeAsync(int nodeId, int processId)
@@ -58,13 +62,18 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
         var label = processId == 0 ? "" : LockspaceClient.ProcessLabel(processId);
         var purged = new HashSet<string>();
         // Repeat until nothing new is found, because a listing shows only the first locks of each name.
-        for (var before = -1; before < purged.Count;)
+        int before;
+        do
         {
             before = purged.Count;
             foreach (var each in await ListAsync(node).ConfigureAwait(false))
-                if (each.IsOrphan && each.Program.EndsWith(label, StringComparison.Ordinal) && purged.Add(each.Program))
-                    await PurgeAsync(node, each.Program).ConfigureAwait(false);
+            {
+                var isOrphanOfProcess = each.IsOrphan && each.Program.EndsWith(label, StringComparison.Ordinal);
+                if (!isOrphanOfProcess) continue;
+                if (purged.Add(each.Program)) await PurgeAsync(node, each.Program).ConfigureAwait(false);
+            }
         }
+        while (purged.Count > before);
     }
 
     /// <summary>Creates this node's anchor lock. Returns false if it already exists.</summary>
@@ -78,6 +87,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
         while (true)
         {
             var response = await client.AskAsync(take).ConfigureAwait(false);
+            // Abandoning a persistent lock turns it into an orphan, which outlives this process.
             lock (client.Gate) client.Channel.Abandon(response.Call);
             if (LockFaults.Of(response, client.Name) is not { } fault) return true;
             if (response.Answer is LockTold { Outcome: LockOutcome.Busy }) return false;
@@ -94,10 +104,12 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
         if (LockFaults.Of(response, node) is { } fault) throw fault;
     }
 
+    /// <summary>Lists a node's locks in this lockspace, except for the anchor.</summary>
     private async Task<IEnumerable<LockEntry>> ListAsync(string node) =>
         (await cluster.Locks.FindAsync(new LockFilter(Space: client.Name)).ConfigureAwait(false)).Entries
         .Where(each => each.Node == node && each.Program != AnchorProgram);
 
+    /// <summary>Returns a node's name. Its id is its number plus one, and the id zero means this node.</summary>
     private async Task<string> NameOfAsync(int nodeId)
     {
         if (nodeId == 0) return (await cluster.GetMembershipAsync().ConfigureAwait(false)).Node;

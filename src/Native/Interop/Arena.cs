@@ -8,6 +8,7 @@ internal sealed unsafe class Arena : IDisposable
 {
     private readonly List<nint> _blocks = [];
 
+    /// <summary>Copies text to native memory as a UTF-8 C string. Returns NULL for null.</summary>
     public byte* Text(string? text) => text is null ? null : Copy<byte>(Encoding.UTF8.GetBytes(text));
 
     /// <summary>
@@ -30,5 +31,5 @@ internal sealed unsafe class Arena : IDisposable
     }
 }
 
-/// <summary>Two fields of a C struct: a <c>size_t</c>, and a pointer to so many items.</summary>
+/// <summary>Two adjacent fields of a C struct: a <c>size_t</c> count, and a pointer to that many items.</summary>
 internal readonly record struct CountedArray(nint Count, nint Items);

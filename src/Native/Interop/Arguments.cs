@@ -5,7 +5,7 @@ using System.Text.Unicode;
 
 namespace Ocf.Native;
 
-/// <summary>Checks and reads what a C program passes.</summary>
+/// <summary>Validates the arguments that a C program passes, and converts them to .NET types.</summary>
 internal static unsafe class Arguments
 {
     public static void Require(void* pointer, [CallerArgumentExpression(nameof(pointer))] string name = "")

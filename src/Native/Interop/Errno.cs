@@ -32,7 +32,7 @@ internal enum Errno
     ECANCELED = 125,
 }
 
-/// <summary>Ends a call from C with this error.</summary>
+/// <summary>Makes an exported function fail, and report this errno value to its C caller.</summary>
 internal sealed class ErrnoException(Errno errno, string message) : Exception(message)
 {
     public Errno Errno => errno;

@@ -9,7 +9,7 @@ internal static class Handles
 {
     private static readonly ConcurrentDictionary<int, object> Open = [];
 
-    // A random start keeps the handles that a child of fork() has inherited apart from its own.
+    // Start at a random number, so that handles which a child of fork() has inherited do not match those it creates.
     private static int _last = Random.Shared.Next();
 
     /// <summary>

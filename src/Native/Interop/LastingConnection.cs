@@ -10,18 +10,19 @@ namespace Ocf.Native;
 /// </summary>
 internal static class LastingConnection
 {
+    /// <summary>The call number under which <see cref="WatchAsync"/> sends its membership watch.</summary>
     public const ulong WatchCall = 1;
 
     /// <summary>
-    /// Returns the requests that make a client count as <see cref="Hosting.ProgramCalls.IsHolding"/>: a call that stays
-    /// open, and a request that needs the right to use the cluster but changes nothing. A read-only user is refused the
-    /// latter, and can continue.
+    /// Returns the two requests that make a client count as <see cref="Hosting.ProgramCalls.IsHolding"/>, which
+    /// protects it from eviction. The first is a call that stays open. The second needs the right to use the cluster,
+    /// but changes nothing. The node refuses the second to a read-only user, who can still use the connection.
     /// </summary>
     /// <param name="watch">The call that stays open; by default one that rarely gets an answer.</param>
     public static ClientRequest[] Requests(ClientRequest? watch = null) =>
         [watch ?? new WatchRouters(), new FinishLeaveStep(Watch: 0, Number: 0, Veto: "")];
 
-    /// <summary>Sends these requests, with a membership watch as the open call.</summary>
+    /// <summary>Sends both requests, with a membership watch as the call that stays open.</summary>
     public static async Task WatchAsync(Connection connection, CancellationToken cancellation)
     {
         var call = WatchCall;

@@ -5,11 +5,18 @@ namespace Ocf.Native;
 /// <summary>The system calls that .NET lacks, or that it would retry after a signal.</summary>
 internal static partial class Libc
 {
+    // EFD_CLOEXEC and EFD_NONBLOCK.
     private const int CloseOnExec = 0x80000, NonBlocking = 0x800;
+
+    // POLLIN and POLLOUT.
     private const short Readable = 1, Writable = 4;
 
-    public static int OpenEventFd() =>
-        EventFd(initial: 0, CloseOnExec | NonBlocking) is >= 0 and var fd ? fd : throw Fault();
+    public static int OpenEventFd()
+    {
+        var fd = EventFd(initial: 0, CloseOnExec | NonBlocking);
+        if (fd < 0) throw Fault();
+        return fd;
+    }
 
     /// <summary>
     /// Waits until a descriptor is readable. Returns false on a timeout, and throws <c>EINTR</c> on a signal.
@@ -17,21 +24,27 @@ internal static partial class Libc
     public static bool AwaitReadable(int fd, int milliseconds)
     {
         var entry = new PollEntry(fd, Readable, Found: 0);
-        return Poll(ref entry, count: 1, milliseconds) is >= 0 and var ready ? ready > 0 : throw Fault();
+        var readyCount = Poll(ref entry, count: 1, milliseconds);
+        if (readyCount < 0) throw Fault();
+        return readyCount > 0;
     }
 
-    /// <summary>Returns when one is readable, or after a signal.</summary>
+    /// <summary>Waits until either descriptor is readable, or a signal arrives.</summary>
     public static void AwaitEither(int first, int second)
     {
         Span<PollEntry> entries = [new(first, Readable, Found: 0), new(second, Readable, Found: 0)];
-        if (Poll(ref entries[0], count: 2, milliseconds: -1) < 0 && Fault() is { Errno: not Errno.EINTR } fault)
-            throw fault;
+        var readyCount = Poll(ref entries[0], count: 2, milliseconds: -1);
+        if (readyCount >= 0) return;
+        var fault = Fault();
+        if (fault.Errno != Errno.EINTR) throw fault;
     }
 
+    /// <summary>Writes the bytes if the descriptor is writable right now, and otherwise drops them.</summary>
     public static void WriteIfReady(int fd, ReadOnlySpan<byte> bytes)
     {
         var entry = new PollEntry(fd, Writable, Found: 0);
-        if (Poll(ref entry, count: 1, milliseconds: 0) > 0 && entry.Found == Writable) Write(fd, bytes, bytes.Length);
+        var readyCount = Poll(ref entry, count: 1, milliseconds: 0);
+        if (readyCount > 0 && entry.Found == Writable) Write(fd, bytes, bytes.Length);
     }
 
     [LibraryImport("libc", EntryPoint = "_exit")]
@@ -61,5 +74,6 @@ internal static partial class Libc
     private static ErrnoException Fault() =>
         new((Errno)Marshal.GetLastPInvokeError(), Marshal.GetLastPInvokeErrorMessage());
 
+    /// <summary>Mirrors <c>struct pollfd</c>.</summary>
     private readonly record struct PollEntry(int Fd, short Wanted, short Found);
 }

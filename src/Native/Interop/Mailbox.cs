@@ -9,8 +9,12 @@ internal sealed class Mailbox : IDisposable
     private const int Capacity = 1024;
 
     private readonly Lock _gate = new();
+
+    // Held while callbacks run, so that only one thread runs them at a time.
     private readonly Lock _running = new();
     private readonly Queue<Action> _pending = [];
+
+    // Producers wait for this while the queue is full. It completes when the queue has drained to half its capacity.
     private TaskCompletionSource? _room;
     private Exception? _failure;
     private bool _isDisposed;
@@ -20,7 +24,7 @@ internal sealed class Mailbox : IDisposable
 
     public int Fd { get; } = Libc.OpenEventFd();
 
-    /// <summary>Whether this thread runs a callback, so that no other thread can run the next.</summary>
+    /// <summary>Whether this thread is inside a callback. No other thread can run one until it returns.</summary>
     public bool IsInCallback => _running.IsHeldByCurrentThread;
 
     /// <summary>
@@ -51,7 +55,7 @@ internal sealed class Mailbox : IDisposable
         }
     }
 
-    /// <summary>From now on a dispatch that finds no callback throws this.</summary>
+    /// <summary>Makes every later dispatch throw this exception once no callbacks are left.</summary>
     public void Fail(Exception failure)
     {
         lock (_gate)
@@ -62,7 +66,10 @@ internal sealed class Mailbox : IDisposable
         }
     }
 
-    /// <summary>Waits for a callback, and runs the pending ones. Returns their number, 0 after the timeout.</summary>
+    /// <summary>
+    /// Waits for a callback, and runs the pending ones. Returns how many ran, which is zero after a timeout. A negative
+    /// timeout waits forever.
+    /// </summary>
     public int Dispatch(int milliseconds, int atMost = Capacity)
     {
         lock (_gate)
@@ -78,7 +85,8 @@ internal sealed class Mailbox : IDisposable
             {
                 var count = RunPending(atMost);
                 var left = milliseconds < 0 ? -1 : (int)Math.Max(0, deadline - Environment.TickCount64);
-                if (count > 0 || left == 0 || !Libc.AwaitReadable(Fd, left)) return count;
+                if (count > 0 || left == 0) return count;
+                if (!Libc.AwaitReadable(Fd, left)) return 0;
             }
         }
         finally
@@ -108,7 +116,15 @@ internal sealed class Mailbox : IDisposable
         lock (_running)
         {
             var count = 0;
-            for (; count < atMost && Take(mayFail: count == 0) is { } callback; count++) callback();
+            while (count < atMost)
+            {
+                // If callbacks have run, return their count, and leave a failure to the next dispatch.
+                var callback = Take(mayFail: count == 0);
+                if (callback is null) break;
+                callback();
+                count++;
+            }
+
             return count;
         }
     }
@@ -117,7 +133,13 @@ internal sealed class Mailbox : IDisposable
     {
         lock (_gate)
         {
-            if (!_pending.TryDequeue(out var callback)) return mayFail && _failure is not null ? throw _failure : null;
+            if (!_pending.TryDequeue(out var callback))
+            {
+                if (mayFail && _failure is not null) throw _failure;
+                return null;
+            }
+
+            // Reset the descriptor when the queue is empty. After a failure it stays readable, so the client notices.
             if (_pending.Count == 0 && _failure is null) Libc.EventFdRead(Fd, out _);
             if (_pending.Count <= Capacity / 2)
             {
@@ -132,7 +154,9 @@ internal sealed class Mailbox : IDisposable
     private void Release()
     {
         lock (_gate)
-            if (--_users == 0)
-                Libc.Close(Fd);
+        {
+            _users--;
+            if (_users == 0) Libc.Close(Fd);
+        }
     }
 }

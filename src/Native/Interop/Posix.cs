@@ -13,6 +13,7 @@ internal static unsafe class Posix
 {
     [ThreadStatic] private static byte[]? _lastError;
 
+    /// <summary>The message of this thread's last error as a C string; empty if there was none.</summary>
     public static byte* LastError => (byte*)Marshal.UnsafeAddrOfPinnedArrayElement(_lastError ??= Pin(""), 0);
 
     /// <summary>Returns the result of the call, or sets errno and returns -1 if it throws.</summary>
@@ -59,6 +60,7 @@ internal static unsafe class Posix
         };
     }
 
+    /// <summary>Encodes text as a NUL-terminated C string in an array that the garbage collector never moves.</summary>
     private static byte[] Pin(string text)
     {
         var bytes = GC.AllocateArray<byte>(Encoding.UTF8.GetByteCount(text) + 1, pinned: true);

@@ -6,10 +6,13 @@ namespace Ocf.Native;
 /// <summary>Reads the kinds of argument that <c>ocf/service.h</c> describes.</summary>
 internal static unsafe class ServiceArguments
 {
+    /// <summary>The length <c>OCF_TEXT</c>, which says that the data is a NUL-terminated string.</summary>
+    private static readonly nuint TextLengthMarker = nuint.MaxValue;
+
     /// <summary>Reads a data argument as text if its length is <c>OCF_TEXT</c>, and otherwise as bytes.</summary>
     public static (string? Text, byte[]? Bytes) Data(
         byte* data, nuint length, [CallerArgumentExpression(nameof(data))] string name = "") =>
-        length == nuint.MaxValue
+        length == TextLengthMarker
             ? (Arguments.Text(data, name), null)
             : (null, Arguments.Bytes(data, length, name).ToArray());
 
@@ -20,13 +23,13 @@ internal static unsafe class ServiceArguments
     public static byte[] Copy(
         void* data, nuint length, int limit, [CallerArgumentExpression(nameof(data))] string name = "")
     {
-        if (length == nuint.MaxValue) length = (nuint)Encoding.UTF8.GetByteCount(Arguments.Text((byte*)data, name));
+        if (length == TextLengthMarker) length = (nuint)Encoding.UTF8.GetByteCount(Arguments.Text((byte*)data, name));
         return length <= (nuint)limit
             ? Arguments.Bytes(data, length, name).ToArray()
             : throw new ErrnoException(Errno.EMSGSIZE, $"{name} has at most {limit} bytes, not {length}");
     }
 
-    /// <summary>A copy of a struct that begins with its size.</summary>
+    /// <summary>Copies a struct whose first field is its own size, after checking that the size is right.</summary>
     public static T Sized<T>(T* given, [CallerArgumentExpression(nameof(given))] string name = "") where T : unmanaged
     {
         Arguments.Require(given, name);
@@ -37,6 +40,7 @@ internal static unsafe class ServiceArguments
     public static string? OptionalText(byte* text, [CallerArgumentExpression(nameof(text))] string name = "") =>
         text is null ? null : Arguments.Text(text, name);
 
+    /// <summary>Reads an array of C strings that ends with NULL. A NULL array counts as empty.</summary>
     public static List<string> Texts(byte** texts, int most, string name)
     {
         var list = new List<string>();

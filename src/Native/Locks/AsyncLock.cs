@@ -7,15 +7,19 @@ namespace Ocf.Native;
 /// The state machine of one lock from its request to its release, with at most one pending operation. An operation
 /// either throws at once or completes later. Callers must hold the monitor of the lockspace.
 /// </summary>
-/// <param name="space">Its lockspace.</param>
-/// <param name="name">Its name.</param>
+/// <param name="space">The lockspace that the lock belongs to.</param>
+/// <param name="name">The name of the lock.</param>
 /// <param name="owner">The transaction, for deadlock detection; empty for none.</param>
 /// <param name="blocking">Is called with the mode of a request that this lock blocks.</param>
 internal sealed class AsyncLock(LockspaceClient space, string name, string owner, Action<LockMode> blocking)
 {
     private LockOperation? _pending;
+
+    // Set once the pending operation is being cancelled: the error to report if the cancellation succeeds.
     private ErrnoException? _withdrawal;
     private Timer? _timer;
+
+    // The number of the call that acquired the lock. Later requests identify the lock by it.
     private ulong _call;
     private bool _isPersistent;
 
@@ -31,10 +35,14 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// <summary>Whether the lock's release has begun, or its request has failed.</summary>
     public bool IsEnding { get; private set; }
 
-    /// <summary>Whether a conversion to that mode waits for no other client.</summary>
+    /// <summary>
+    /// Whether the granted mode is at least as strong as this one, so that a conversion waits for no other client. The
+    /// modes are ordered by strength, except that PR does not include CW.
+    /// </summary>
     public bool Covers(LockMode mode) =>
         mode <= Grant?.Mode && (mode, Grant.Mode) != (LockMode.ConcurrentWrite, LockMode.ProtectedRead);
 
+    /// <summary>Whether a conversion to this mode may write the lock's value.</summary>
     public bool MayWrite(LockMode next) => Grant?.Mode >= LockMode.ProtectedWrite && Covers(next);
 
     public bool Blocks(LockMode wanted) => !IsEnding && Grant?.Mode.Allows(wanted) == false;
@@ -56,16 +64,22 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         if (becomesPersistent && Grant?.Mode != LockMode.Null)
             throw Fault(Errno.ENOTSUP, "only a new lock, or one in mode NL, can become persistent");
         Begin(operation);
-        if (!becomesPersistent) SendConversion(operation, response => OnAnswer(operation, response));
-        else
+        if (becomesPersistent)
+        {
+            // Acquire a second, persistent lock first. OnReplacement continues the conversion.
             SendAcquire(
                 LockMode.Null, operation.WaitTimeout, LockFlags.Persistent | LockFlags.NoOrder,
                 response => OnReplacement(operation, response));
+        }
+        else
+        {
+            SendConversion(operation, response => OnAnswer(operation, response));
+        }
     }
 
     /// <summary>
-    /// Releases the lock, and cancels any pending operation. A release that changes the value throws instead if one is
-    /// pending.
+    /// Releases the lock, and cancels any pending operation. If the release changes the lock's value, a pending
+    /// operation makes it throw instead.
     /// </summary>
     public void Release(LockOperation operation)
     {
@@ -82,18 +96,23 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// <summary>Cancels the pending operation, which then fails with this error unless it is granted first.</summary>
     public void Cancel(Errno reason)
     {
+        if (_pending is null || _withdrawal is not null || IsEnding) return;
         // Never cancel a down-conversion, because a recovery could carry it out and still report it as cancelled.
-        if (_pending is null || _withdrawal is not null || IsEnding || Covers(_pending.Mode)) return;
+        if (Covers(_pending.Mode)) return;
         _withdrawal = Fault(reason, reason == Errno.ETIMEDOUT ? "not granted in time" : "the request was cancelled");
         space.Channel.Ask(new CancelLock(_call));
     }
 
+    /// <summary>
+    /// Handles a failure of the lockspace. The pending operation fails, but a granted lock stays until it is released.
+    /// </summary>
     public void Fail(ErrnoException failure)
     {
         if (Grant is null || IsEnding) Abandon();
         else Finish(failure);
     }
 
+    /// <summary>Gives up the lock without a clean release, as if the client had died.</summary>
     public void Abandon()
     {
         space.Channel.Abandon(_call);
@@ -137,12 +156,14 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
     /// </summary>
     private void OnReplacement(LockOperation operation, ClientTold response)
     {
+        // A final answer means that the persistent lock was not granted.
         if (response.IsLast)
         {
             OnAnswer(operation, response);
             return;
         }
 
+        // Release the old lock if the conversion is still wanted, and otherwise the new one.
         var isWanted = _pending == operation && _withdrawal is null;
         space.Channel.Ask(new ReleaseLock(isWanted ? _call : response.Call, ReleaseScope.All));
         if (isWanted)
@@ -189,6 +210,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         else Finish(fault);
     }
 
+    /// <summary>Removes the lock from its lockspace, and completes the pending operation.</summary>
     private void End(ErrnoException? fault)
     {
         IsEnding = true;

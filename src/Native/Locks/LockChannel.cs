@@ -19,12 +19,13 @@ internal sealed class LockChannel(Connection connection, object gate) : IDisposa
     /// </summary>
     public ulong Ask(ClientRequest request, Action<ClientTold>? listener = null)
     {
-        Send(new ClientAsk(++_last, request));
+        _last++;
+        Send(new ClientAsk(_last, request));
         if (listener is not null) _listeners[_last] = listener;
         return _last;
     }
 
-    /// <summary>Ends a call as the death of the client would.</summary>
+    /// <summary>Ends a call, and asks the node to treat it as if the client had died.</summary>
     public void Abandon(ulong call)
     {
         if (_listeners.Remove(call)) Send(new ClientAsk(call, HasFailed: true));
@@ -46,7 +47,11 @@ internal sealed class LockChannel(Connection connection, object gate) : IDisposa
 
     public void Dispose() => connection.Dispose();
 
-    private void Send(ClientAsk ask) => _writing = WriteAsync(_writing, ClientFrames.Encode(ask));
+    /// <summary>Chains the write after the previous one, so that requests reach the node in order.</summary>
+    private void Send(ClientAsk ask)
+    {
+        _writing = WriteAsync(_writing, ClientFrames.Encode(ask));
+    }
 
     private async Task WriteAsync(Task previous, byte[] frame)
     {

@@ -21,6 +21,7 @@ internal static class LockFaults
         return errno == default ? null : new(errno, $"'{name}': {why}");
     }
 
+    /// <summary>Returns the errno value and the message for an outcome, or the default value for a success.</summary>
     private static (Errno, string) Explain(LockTold response) => response.Outcome switch
     {
         LockOutcome.Granted or LockOutcome.Done or LockOutcome.Released => default,

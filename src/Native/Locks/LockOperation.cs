@@ -4,7 +4,7 @@ using Ocf.Locks;
 namespace Ocf.Native;
 
 /// <summary>A request for a new lock, a conversion or a release. It completes once, under the monitor.</summary>
-/// <param name="completed">Gets null on success.</param>
+/// <param name="completed">Is called with the error, or with null on success.</param>
 internal sealed class LockOperation(Action<ErrnoException?> completed)
 {
     public LockMode Mode { get; init; }
@@ -14,6 +14,7 @@ internal sealed class LockOperation(Action<ErrnoException?> completed)
     /// <summary>How long the request may wait; zero if it must not be queued.</summary>
     public TimeSpan Wait { get; init; } = Timeout.InfiniteTimeSpan;
 
+    /// <summary>The lock value to write, or null to write none.</summary>
     public Payload? Value { get; init; }
 
     public bool ChangesValue => Value is not null || Flags.HasFlag(LockFlags.InvalidateValue);

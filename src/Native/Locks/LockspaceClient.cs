@@ -14,6 +14,7 @@ internal sealed class LockspaceClient : IDisposable
     /// <summary>How long a call that must return waits for a frozen node.</summary>
     public static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(5);
 
+    // Faults when the handle fails, which ends every wait for an answer. It never succeeds.
     private readonly TaskCompletionSource<ClientTold> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HashSet<AsyncLock> _locks = [];
 
@@ -23,7 +24,7 @@ internal sealed class LockspaceClient : IDisposable
     {
         Channel = new LockChannel(connection, Gate);
         Name = name;
-        // Only the default lockspace needs this. For a named one, the call that opens it keeps the connection open.
+        // Keep the connection open. A named lockspace does not need this, because the call that opens it stays open.
         if (name == "")
             foreach (var request in LastingConnection.Requests())
                 Channel.Ask(request);
@@ -48,9 +49,10 @@ internal sealed class LockspaceClient : IDisposable
 
     public string Name { get; }
 
-    /// <summary>The call that has opened the lockspace; zero for the default one.</summary>
+    /// <summary>The number of the call that opened the lockspace; zero for the default lockspace.</summary>
     public ulong Root { get; private set; }
 
+    /// <summary>The error that failed this handle, or null while it works.</summary>
     public ErrnoException? Failure { get; private set; }
 
     public static string ProcessLabel(int id) => $"(process {id})";
@@ -59,15 +61,17 @@ internal sealed class LockspaceClient : IDisposable
     public async Task<bool> TryOpenAsync()
     {
         var fault = await OpenAsync(rules: null, asAdministrator: false).ConfigureAwait(false);
-        return fault is null or { Errno: Errno.ENOENT } ? fault is null : throw fault;
+        if (fault is null) return true;
+        if (fault.Errno == Errno.ENOENT) return false;
+        throw fault;
     }
 
     /// <summary>Creates the lockspace, or opens one that has the same rules.</summary>
     public async Task CreateAsync(bool isRestricted)
     {
-        if (await OpenAsync(new(LockLimits.Value, IsFair: false, isRestricted, Masters: []), asAdministrator: false)
-            .ConfigureAwait(false) is { } fault)
-            throw fault;
+        var rules = new LockspaceRules(LockLimits.Value, IsFair: false, isRestricted, Masters: []);
+        var fault = await OpenAsync(rules, asAdministrator: false).ConfigureAwait(false);
+        if (fault is not null) throw fault;
     }
 
     /// <summary>Sends a request and returns its first answer.</summary>
@@ -77,8 +81,10 @@ internal sealed class LockspaceClient : IDisposable
         lock (Gate)
             Channel.Ask(request, response =>
             {
-                if (!first.TrySetResult(response) && LockFaults.Of(response, Name) is { Errno: Errno.ENOLCK } loss)
-                    Fail(loss);
+                var isFirstAnswer = first.TrySetResult(response);
+                if (isFirstAnswer) return;
+                // A later answer matters only if it reports that the locks are lost.
+                if (LockFaults.Of(response, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
             });
         return Task.WhenAny(first.Task, _failed.Task).Unwrap();
     }
@@ -134,8 +140,8 @@ internal sealed class LockspaceClient : IDisposable
         {
             AbandonLocks();
             Channel.Abandon(Root);
-            // This releases nothing more, but its answer shows that the masters know, so that the next attempt finds
-            // the locks free.
+            // This request releases nothing more. Its answer confirms that the lock masters have seen the locks
+            // abandoned, so the client's next attempt finds them free.
             confirmed = AskAsync(new ReleaseLock(Root, ReleaseScope.Alone));
         }
 
@@ -144,12 +150,16 @@ internal sealed class LockspaceClient : IDisposable
         Channel.Dispose();
     }
 
+    /// <summary>
+    /// Opens the lockspace, or creates it if there are <paramref name="rules"/>. Returns the error, or null on success.
+    /// </summary>
     private async Task<ErrnoException?> OpenAsync(LockspaceRules? rules, bool asAdministrator)
     {
         if (Name == "") return null;
         TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
         var response = await AskAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, Program))
             .ConfigureAwait(false);
+        // A restricted lockspace can be opened only as an administrator, so try that next.
         if (rules is null && !asAdministrator && response.Answer is LockTold { Outcome: LockOutcome.Forbidden })
             return await OpenAsync(rules: null, asAdministrator: true).ConfigureAwait(false);
         Root = response.Call;

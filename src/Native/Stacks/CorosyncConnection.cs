@@ -21,27 +21,30 @@ internal abstract class CorosyncConnection
     /// </summary>
     public Task Ended => _ended.Task;
 
-    /// <summary>In a callback: the connection that dispatches it.</summary>
+    /// <summary>The connection that owns the current thread. Static callbacks use it to find their instance.</summary>
     protected static CorosyncConnection? Current => _current;
 
     protected ulong Handle { get; private set; }
 
-    /// <summary>Connects, and dispatches until cancelled.</summary>
+    /// <summary>Starts the thread, which connects and then dispatches events until it is cancelled.</summary>
     public void Start(CancellationToken cancellation) =>
         new Thread(() => Run(cancellation)) { IsBackground = true, Name = "ocf-corosync" }.Start();
 
+    /// <summary>Runs a call on the connection's thread. Throws if the connection ends first.</summary>
     protected async Task<T> CallAsync<T>(Func<T> call, CancellationToken cancellation)
     {
         var task = new Task<T>(call, TaskCreationOptions.RunContinuationsAsynchronously);
         _calls.Post(() => Volatile.Read(ref task)?.RunSynchronously());
         try
         {
-            await await Task.WhenAny(task, Ended).WaitAsync(cancellation);
+            var firstCompleted = await Task.WhenAny(task, Ended).WaitAsync(cancellation);
+            await firstCompleted;
             return await task;
         }
         finally
         {
-            // A call that has timed out is not made later, and does not keep its message in the queue.
+            // Clear the variable that the queued callback reads. A call that has timed out is then not made later, and
+            // its message can be garbage collected.
             Volatile.Write(ref task, null);
         }
     }
@@ -51,9 +54,13 @@ internal abstract class CorosyncConnection
     /// </summary>
     protected async Task RetryAsync(Func<int> call, CancellationToken cancellation)
     {
-        int result;
-        while ((result = await CallAsync(call, cancellation)) == CorosyncImports.TryAgain)
+        var result = await CallAsync(call, cancellation);
+        while (result == CorosyncImports.TryAgain)
+        {
             await Task.Delay(RetryPause, cancellation);
+            result = await CallAsync(call, cancellation);
+        }
+
         CorosyncImports.Check(result);
     }
 
@@ -82,14 +89,18 @@ internal abstract class CorosyncConnection
 
     private void Connect(CancellationToken cancellation)
     {
-        int result;
-        ulong handle;
-        while ((result = Initialize(out handle)) == CorosyncImports.TryAgain)
+        var result = Initialize(out var handle);
+        while (result == CorosyncImports.TryAgain)
+        {
             Task.Delay(RetryPause).Wait(cancellation);
+            result = Initialize(out handle);
+        }
+
         CorosyncImports.Check(result);
         Handle = handle;
     }
 
+    /// <summary>Alternates between the queued calls and Corosync's events. Ends only by an exception.</summary>
     private void Serve(CancellationToken cancellation)
     {
         try

@@ -5,7 +5,12 @@ namespace Ocf.Native;
 /// <summary>Corosync's own client libraries, which are loaded only when a session asks for that stack.</summary>
 internal static unsafe partial class CorosyncImports
 {
+    // The cs_error_t values that callers test for.
     public const int Ok = 1, TryAgain = 6, NotExist = 12;
+
+    // Further cs_error_t values, which are only translated into errno values.
+    private const int LibraryError = 2, BadHandle = 9, AccessDenied = 11, AlreadyExists = 14;
+    private const int NotSupported = 19, TooBig = 26;
 
     private const string Cmap = "libcmap.so.4", Cpg = "libcpg.so.4", Quorum = "libquorum.so.5";
 
@@ -28,12 +33,12 @@ internal static unsafe partial class CorosyncImports
         if (result == Ok) return;
         var (errno, reason) = result switch
         {
-            2 or 9 => (Errno.ENOTCONN, "the daemon does not run, or has ended"),
+            LibraryError or BadHandle => (Errno.ENOTCONN, "the daemon does not run, or has ended"),
             TryAgain => (Errno.EAGAIN, "the daemon is busy; try again"),
-            11 => (Errno.EACCES, "this user may not connect; see 'uidgid' in corosync.conf"),
-            14 => (Errno.EEXIST, "this process is a member of the group already"),
-            19 => (Errno.ENOTSUP, "the daemon does not support the call"),
-            26 => (Errno.EMSGSIZE, "the message is too long"),
+            AccessDenied => (Errno.EACCES, "this user may not connect; see 'uidgid' in corosync.conf"),
+            AlreadyExists => (Errno.EEXIST, "this process is a member of the group already"),
+            NotSupported => (Errno.ENOTSUP, "the daemon does not support the call"),
+            TooBig => (Errno.EMSGSIZE, "the message is too long"),
             _ => (Errno.EIO, $"the call failed with cs_error_t {result}"),
         };
         throw new ErrnoException(errno, $"corosync: {reason}");

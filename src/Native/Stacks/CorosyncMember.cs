@@ -10,7 +10,10 @@ namespace Ocf.Native;
 /// </summary>
 internal sealed class CorosyncMember(string name, IGroupListener listener) : CorosyncConnection
 {
+    // CPG_TYPE_AGREED and CPG_MAX_NAME_LENGTH.
     private const int Agreed = 2, MaxName = 128;
+
+    // CPG_REASON_LEAVE and CPG_REASON_PROCDOWN.
     private const uint ReasonLeave = 2, ReasonProcessDown = 5;
 
     private uint _local;
@@ -27,6 +30,7 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
 
     protected override unsafe int Initialize(out ulong handle)
     {
+        // The fields of cpg_callbacks_t.
         var callbacks = stackalloc void*[]
         {
             (delegate* unmanaged<ulong, void*, uint, int, byte*, nint, void>)&OnMessage,
@@ -64,19 +68,20 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
     private void Report(Span<Address> members, Span<Address> joined, Span<Address> left) => listener.OnMembers(
         [.. members.ToArray().Select(PeerOf)],
         [.. joined.ToArray().Select(PeerOf)],
-        [.. left.ToArray().Select(address => PeerOf(address).Gone(address.Reason switch
-        {
-            ReasonLeave => GoneBecause.Left,
-            ReasonProcessDown => GoneBecause.Died,
-            _ => GoneBecause.NodeLost,
-        }))]);
+        [.. left.ToArray().Select(address => PeerOf(address).Gone(TranslateReason(address.Reason)))]);
 
-    private GroupPeer PeerOf(Address address) =>
-        new(
-            address.Node,
-            address.Pid,
-            Instance: 0,
-            (address.Node, address.Pid) == (_local, Environment.ProcessId) ? 1 : 0);
+    private static GoneBecause TranslateReason(uint reason) => reason switch
+    {
+        ReasonLeave => GoneBecause.Left,
+        ReasonProcessDown => GoneBecause.Died,
+        _ => GoneBecause.NodeLost,
+    };
+
+    private GroupPeer PeerOf(Address address)
+    {
+        var isSelf = address.Node == _local && address.Pid == Environment.ProcessId;
+        return new(address.Node, address.Pid, Instance: 0, isSelf ? 1 : 0);
+    }
 
     private int Join()
     {
@@ -91,14 +96,16 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
 
     private unsafe int Multicast(byte[] content)
     {
+        // The address and the length together form one struct iovec.
         fixed (byte* bytes = content) return CpgMcastJoined(Handle, Agreed, [(nint)bytes, content.Length], count: 1);
     }
 
-    /// <summary><c>struct cpg_name</c>.</summary>
+    /// <summary>Encodes the group's name as a <c>struct cpg_name</c>: its length, and then its bytes.</summary>
     private byte[] EncodeName()
     {
         var bytes = new byte[sizeof(int) + MaxName];
-        MemoryMarshal.Write(bytes, Encoding.UTF8.GetBytes(name, bytes.AsSpan(sizeof(int))));
+        var nameLength = Encoding.UTF8.GetBytes(name, bytes.AsSpan(sizeof(int)));
+        MemoryMarshal.Write(bytes, in nameLength);
         return bytes;
     }
 

@@ -11,6 +11,7 @@ internal sealed class CorosyncStack : CorosyncConnection, IStack
     /// <summary>The address that selects Corosync when it is given instead of a socket path.</summary>
     public const string Address = "corosync:";
 
+    /// <summary>Waits until the connection is up, by running an empty call on its thread.</summary>
     public Task<bool> AwaitConnectedAsync(CancellationToken cancellation) => CallAsync(() => true, cancellation);
 
     public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -39,17 +40,24 @@ internal sealed class CorosyncStack : CorosyncConnection, IStack
 
     protected override void Close() => CmapFinalize(Handle);
 
+    /// <summary>Fills in the local node's id and the members' names from Corosync's configuration map.</summary>
     private NodeView WithNodeNames(NodeView view)
     {
         Check(CmapGetUint32(Handle, "runtime.votequorum.this_node_id", out var local));
         var names = new Dictionary<uint, string>();
-        for (var i = 0; (Text($"nodelist.node.{i}.name") ?? Text($"nodelist.node.{i}.ring0_addr")) is { } name; i++)
-            if (CmapGetUint32(Handle, $"nodelist.node.{i}.nodeid", out var id) == Ok)
-                names[id] = name;
+        for (var i = 0; ; i++)
+        {
+            // A node without a name goes by its address. The list ends at the first index that has neither.
+            var name = Text($"nodelist.node.{i}.name") ?? Text($"nodelist.node.{i}.ring0_addr");
+            if (name is null) break;
+            if (CmapGetUint32(Handle, $"nodelist.node.{i}.nodeid", out var id) == Ok) names[id] = name;
+        }
+
         var members = view.Members.Select(node => node with { Name = names.GetValueOrDefault(node.Id, node.Name) });
         return view with { Local = local, Members = [.. members] };
     }
 
+    /// <summary>Reads a string from the configuration map. Returns null if the key does not exist.</summary>
     private string? Text(string key)
     {
         var result = CmapGetString(Handle, key, out var text);

@@ -5,15 +5,24 @@ using static Ocf.Native.CorosyncImports;
 
 namespace Ocf.Native;
 
-/// <summary>The views that Corosync's quorum service reports. Their nodes are named by their ids.</summary>
+/// <summary>
+/// Streams the views that Corosync's quorum service reports, for <see cref="CorosyncStack"/>. That service knows no
+/// node names, so each node's name is its id.
+/// </summary>
 internal sealed class CorosyncViews : CorosyncConnection
 {
-    private const int Model = 1, Capacity = 1024;
+    /// <summary><c>QUORUM_MODEL_V1</c>, which adds the callback for the node list.</summary>
+    private const int Model = 1;
+    private const int Capacity = 1024;
     private const uint TrackCurrentAndChanges = 3;
 
     private readonly Channel<NodeView> _views = Channel.CreateBounded<NodeView>(Capacity);
     private (Ring Ring, uint Quorate) _last;
+
+    // The nodes that have left since the last reported ring. Any of them that is in the next ring has rejoined.
     private uint[] _rejoined = [];
+
+    // Zero if Corosync has no quorum provider.
     private uint _providers;
 
     public static async IAsyncEnumerable<NodeView> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -35,6 +44,7 @@ internal sealed class CorosyncViews : CorosyncConnection
 
     protected override unsafe int Initialize(out ulong handle)
     {
+        // The fields of quorum_model_v1_data_t.
         var data = stackalloc void*[]
         {
             (void*)Model,

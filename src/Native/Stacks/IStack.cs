@@ -2,7 +2,10 @@ using Ocf.Client;
 
 namespace Ocf.Native;
 
-/// <summary>What libocf offers on both Ocf and Corosync (paper 3.3.2).</summary>
+/// <summary>
+/// A cluster stack that libocf can run on, either Ocf or Corosync. It provides membership and process groups (paper
+/// 3.3.2).
+/// </summary>
 internal interface IStack
 {
     /// <summary>
@@ -19,7 +22,9 @@ internal interface IStack
     Task RunMemberAsync(string name, bool isPrimaryOnly, IGroupListener listener, CancellationToken cancellation);
 }
 
-/// <summary>Receives the events of a group, from the member's own join on. It neither blocks nor throws.</summary>
+/// <summary>
+/// Receives the events of a process group, starting with the member's own join. Its methods must not block or throw.
+/// </summary>
 internal interface IGroupListener
 {
     /// <summary>Is called before the first event, with the function that sends to the group.</summary>
@@ -30,9 +35,10 @@ internal interface IGroupListener
     void OnMessage(GroupPeer sender, ReadOnlyMemory<byte> content);
 }
 
-/// <summary><c>struct ocf_group_member</c>.</summary>
+/// <summary>Mirrors <c>struct ocf_group_member</c>, which describes a group member to a C client.</summary>
 internal readonly record struct GroupPeer(uint Node, int Pid, ulong Instance, int IsSelf, int Reason = 0)
 {
+    /// <summary>Returns a copy that says why the member left. The C values start at 1, because 0 means none.</summary>
     public GroupPeer Gone(GoneBecause reason) => this with { Reason = (int)reason + 1 };
 }
 
@@ -47,6 +53,9 @@ internal sealed record NodeView(ulong Number, uint Founder, uint Local, bool IsQ
 {
     public static NodeView None { get; } = new(Number: 0, Founder: 0, Local: 0, IsQuorate: false, Members: []);
 
-    /// <summary>Members that have left and joined since the previous view, where no incarnation shows it.</summary>
+    /// <summary>
+    /// Members that left and joined again since the previous view. Needed on Corosync, which has no incarnation numbers
+    /// to reveal that.
+    /// </summary>
     public uint[] Rejoined { get; init; } = [];
 }

@@ -13,7 +13,9 @@ internal sealed class OcfStack(Cluster cluster) : IStack
     /// </summary>
     private const int MaxOpenSends = 32;
 
-    /// <summary>The node knows the numbers itself, so it need not wait for the status of other members.</summary>
+    /// <summary>
+    /// The status is read only for the node numbers. The local node knows them, so it need not wait for other members.
+    /// </summary>
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromMilliseconds(1);
 
     public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -22,13 +24,15 @@ internal sealed class OcfStack(Cluster cluster) : IStack
         IReadOnlyList<MemberTold> previous = [];
         await foreach (var view in ReadAsync(cancellation))
         {
-            // A node that joins may be new, or have been removed and added under another number.
-            if (ids.Count == 0 || view.Members.ExceptBy(previous.Select(old => old.Name), each => each.Name).Any())
+            // Reread the ids after a join, because the node may be new, or have been added again under another number.
+            var hasNewMember = view.Members.ExceptBy(previous.Select(old => old.Name), each => each.Name).Any();
+            if (ids.Count == 0 || hasNewMember)
                 foreach (var node in (await cluster.GetStatusAsync(StatusTimeout, explain: null, cancellation)).Nodes)
                     ids[node.Name] = IdOf(node.Number);
             previous = view.Members;
+            var founderId = IdOf(ViewId.FromPacked(view.View).Founder.Index);
             yield return new NodeView(
-                view.View, IdOf(ViewId.FromPacked(view.View).Founder.Index), ids[view.Node], view.IsQuorate,
+                view.View, founderId, ids[view.Node], view.IsQuorate,
                 [.. view.Members.Select(member => new ViewNode(ids[member.Name], member.Name, member.Incarnation))]);
         }
     }
@@ -65,8 +69,11 @@ internal sealed class OcfStack(Cluster cluster) : IStack
                     [.. change.Gone.Select(gone => PeerOf(gone.Member.Call, gone.Member).Gone(gone.Because))]);
         }
 
-        GroupPeer PeerOf(Groups.ProgramCall call, GroupMember? member) =>
-            new(IdOf(call.Node.Index), member?.Process?.Id ?? 0, call.Number, call == group.Own?.Call ? 1 : 0);
+        GroupPeer PeerOf(Groups.ProgramCall call, GroupMember? member)
+        {
+            var isSelf = call == group.Own?.Call;
+            return new(IdOf(call.Node.Index), member?.Process?.Id ?? 0, call.Number, isSelf ? 1 : 0);
+        }
     }
 
     private async IAsyncEnumerable<MembershipTold> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -76,6 +83,7 @@ internal sealed class OcfStack(Cluster cluster) : IStack
         await LastingConnection.WatchAsync(connection, cancellation);
         while (await connection.ReadAnyAsync(cancellation) is { } answer)
         {
+            // Skip the answer to the request that only keeps the connection open.
             if (answer.Call > LastingConnection.WatchCall) continue;
             if (Connection.Accept(answer)?.Answer is not MembershipTold view) break;
             yield return view;

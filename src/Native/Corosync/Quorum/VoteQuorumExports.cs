@@ -3,7 +3,10 @@ using Calls = Ocf.Native.HandleCalls<Ocf.Native.VoteQuorumHandle>;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>corosync/votequorum.h</c>.</summary>
+/// <summary>
+/// Exports the functions of <c>corosync/votequorum.h</c> to C programs. They can read and track the quorum. The
+/// functions that change votes or act as a quorum device are not supported.
+/// </summary>
 internal static unsafe class VoteQuorumExports
 {
     [UnmanagedCallersOnly(EntryPoint = "votequorum_initialize")]

@@ -2,18 +2,23 @@ using Ocf.Configuration;
 
 namespace Ocf.Native;
 
-/// <summary><c>votequorum_callbacks_t</c>.</summary>
+/// <summary>Mirrors <c>votequorum_callbacks_t</c>: the client's function pointers, each zero if unset.</summary>
 internal readonly record struct VoteCallbacks(nint OnQuorum, nint OnExpectedVotes, nint OnMembers);
 
-/// <summary><c>struct votequorum_info</c>, up to the first bytes of the device's name.</summary>
+/// <summary>Mirrors <c>struct votequorum_info</c>, up to the first bytes of the quorum device's name.</summary>
 internal readonly record struct VoteInfo(
     uint Id, uint State, int Votes, int Expected, int HighestExpected, int Total, int Quorum, int Flags,
     int DeviceVotes = 0, int DeviceName = 0);
 
-/// <summary>A <c>votequorum_handle_t</c>.</summary>
+/// <summary>
+/// Implements a <c>votequorum_handle_t</c>: reports Ocf's votes and quorum to a C client in Corosync's format.
+/// </summary>
 internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : TrackingHandle
 {
+    // Corosync's VOTEQUORUM_NODESTATE_ values.
     private const uint Member = 1, Dead = 2;
+
+    // Corosync's VOTEQUORUM_INFO_ flags.
     private const int TwoNode = 1, Quorate = 2, WaitForAll = 4, LastManStanding = 8, AutoTieBreaker = 16;
 
     private int _expected;
@@ -30,12 +35,21 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
         var expected = cluster.Nodes.Sum(each => each.Votes);
         var total = nodes.All.Where(each => each.IsMember).Sum(each => cluster.Nodes[each.Number].Votes);
         var majority = cluster.Quorum.TwoNode ? 1 : expected / 2 + 1;
-        var flags = (cluster.Quorum.TwoNode ? TwoNode : 0) | (nodes.IsQuorate ? Quorate : 0)
-            | (cluster.Quorum.Waits ? WaitForAll : 0) | (Has("quorum.last-man-standing") ? LastManStanding : 0)
-            | (Has("quorum.auto-tie-breaker") ? AutoTieBreaker : 0);
+        var flags = 0;
+        if (cluster.Quorum.TwoNode) flags |= TwoNode;
+        if (nodes.IsQuorate) flags |= Quorate;
+        if (cluster.Quorum.Waits) flags |= WaitForAll;
+        if (Has("quorum.last-man-standing")) flags |= LastManStanding;
+        if (Has("quorum.auto-tie-breaker")) flags |= AutoTieBreaker;
         return new VoteInfo(
-            NodeList.IdOf(node.Number), node.IsMember ? Member : Dead, cluster.Nodes[node.Number].Votes, expected,
-            expected, total, nodes.IsQuorate ? Math.Min(majority, total) : majority, flags);
+            Id: NodeList.IdOf(node.Number),
+            State: node.IsMember ? Member : Dead,
+            Votes: cluster.Nodes[node.Number].Votes,
+            Expected: expected,
+            HighestExpected: expected,
+            Total: total,
+            Quorum: nodes.IsQuorate ? Math.Min(majority, total) : majority,
+            Flags: flags);
 
         bool Has(string rule) => SettingList.Of(cluster).All.Any(each => each.Path == rule);
     }
@@ -55,6 +69,7 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
             Post(() => ((delegate* unmanaged<long, ulong, int, void>)callbacks.OnExpectedVotes)(Id, context, expected));
         _expected = expected;
         if (callbacks.OnQuorum == 0) return;
+        // The callback expects an array of (node id, state) pairs.
         var states = nodes.All.Select(node => NodeList.IdOf(node.Number))
             .SelectMany(id => new[] { id, view.Ids.Contains(id) ? Member : Dead });
         fixed (uint* pairs = states.ToArray())
@@ -62,6 +77,7 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
                 Id, context, view.IsQuorate ? 1 : 0, nodes.All.Count, pairs);
     }
 
+    /// <summary>Returns the expected votes, or zero if the client has no callback for their changes.</summary>
     private int ReadTrackedVotes() =>
         callbacks.OnExpectedVotes == 0 ? 0 : ReadConfiguration().Nodes.Sum(each => each.Votes);
 }
