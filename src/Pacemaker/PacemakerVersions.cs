@@ -19,18 +19,24 @@ internal static class PacemakerVersions
 
     public static IEnumerable<string> NewNames => Renamed.Select(each => each.New);
 
+    /// <summary>Returns the old name of a renamed option, and any other name unchanged.</summary>
     public static string OldName(string option) => Array.Find(Renamed, each => each.New == option).Old ?? option;
 
+    /// <summary>Returns the new name of a renamed option, and any other name unchanged.</summary>
     public static string NewName(string option) => Array.Find(Renamed, each => each.Old == option).New ?? option;
 
     /// <summary>
     /// Whether the CIB comes from Pacemaker 3 or later. Text from pcs or crm has no feature set, so only
     /// <c>dc-version</c> shows its version.
     /// </summary>
-    public static bool IsAtLeast3(CibElement root) => Version.TryParse(root.Peek("crm_feature_set"), out var features)
-        ? features >= FeatureSetOf3
-        : root.Peek("validate-with")?.StartsWith("pacemaker-4", StringComparison.Ordinal) == true || OptionsIn(root)
+    public static bool IsAtLeast3(CibElement root)
+    {
+        if (Version.TryParse(root.Peek("crm_feature_set"), out var features)) return features >= FeatureSetOf3;
+        // Version 4 of the CIB schema came with Pacemaker 3.
+        if (root.Peek("validate-with")?.StartsWith("pacemaker-4", StringComparison.Ordinal) == true) return true;
+        return OptionsIn(root)
             .Any(each => each.Peek("name") == "dc-version" && each.Peek("value") is [>= '3' and <= '9', '.', ..]);
+    }
 
     /// <summary>
     /// Returns the options under the names that the scheduler uses. A new name overrides its old one, whichever sets
@@ -38,23 +44,26 @@ internal static class PacemakerVersions
     /// </summary>
     public static List<AttributeBlock> ForScheduler(IReadOnlyList<AttributeBlock> options, CibElement root)
     {
-        var replaced = options.Where(block => block.Rule is null).SelectMany(block => block.Values)
-            .Select(pair => pair.Key).Intersect(NewNames).Select(OldName).ToList();
+        var unconditionalNames = options.Where(block => block.Rule is null)
+            .SelectMany(block => block.Values)
+            .Select(pair => pair.Key);
+        var replaced = unconditionalNames.Intersect(NewNames).Select(OldName).ToList();
         var blocks = options.Select(block => block with
         {
             Values =
             [
                 .. from pair in block.Values
                    where !replaced.Contains(pair.Key)
-                   select KeyValuePair.Create(
-                       OldName(pair.Key), pair is ("no-quorum-policy", "fence") ? "suicide" : pair.Value),
+                   let oldValue = pair is ("no-quorum-policy", "fence") ? "suicide" : pair.Value
+                   select KeyValuePair.Create(OldName(pair.Key), oldValue),
             ],
         }).ToList();
+        // Pacemaker 3 fences concurrently by default. The lowest score lets any configured value override this one.
         if (IsAtLeast3(root)) blocks.Add(new(Id: "", int.MinValue, Rule: null, [new("concurrent-fencing", "true")]));
         return blocks;
     }
 
-    /// <summary>The options of later versions that decide about fencing, and that the scheduler lacks.</summary>
+    /// <summary>Returns a remark for each fencing option of a later version that the scheduler lacks.</summary>
     public static IEnumerable<CibRemark> Unsupported(CibElement root) =>
         from pair in OptionsIn(root)
         let name = pair.Peek("name")

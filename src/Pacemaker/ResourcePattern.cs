@@ -38,6 +38,11 @@ internal static class ResourcePattern
     };
 
     /// <summary>In the name of a node attribute, <c>%0</c> to <c>%9</c> stand for the groups of the match.</summary>
-    private static string Fill(string name, Match match) => Enumerable.Range(0, match.Success ? 10 : 0)
-        .Aggregate(name, (text, i) => text.Replace($"%{i}", match.Groups[i].Value, StringComparison.Ordinal));
+    private static string Fill(string name, Match match)
+    {
+        if (!match.Success) return name;
+        for (var digit = 0; digit <= 9; digit++)
+            name = name.Replace($"%{digit}", match.Groups[digit].Value, StringComparison.Ordinal);
+        return name;
+    }
 }

@@ -18,7 +18,8 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     {
         var all = configuration?.Child("resources");
         foreach (var template in all?.Children("template") ?? []) _templates[template.Id] = template;
-        return [.. (all?.Children("primitive", "group", "clone", "master", "bundle") ?? []).Select(Resource)];
+        var elements = all?.Children("primitive", "group", "clone", "master", "bundle") ?? [];
+        return [.. elements.Select(Resource)];
     }
 
     private ResourceDefinition Resource(CibElement element) => element.IgnoreAttributes("description").Name switch
@@ -48,6 +49,9 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
         };
     }
 
+    /// <summary>
+    /// Whether a clone gets Pacemaker 3's default: it is globally unique if a node may run several of its instances.
+    /// </summary>
     private bool IsUniqueByDefault(IReadOnlyList<AttributeBlock> meta)
     {
         var values = meta.Concat(sets.Blocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
@@ -63,7 +67,12 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
         CibElement? template = null;
         if (element["template"] is { } name && _templates.TryGetValue(name, out template))
         {
-            if (!_made.TryGetValue(name, out var made)) _made[name] = made = [];
+            if (!_made.TryGetValue(name, out var made))
+            {
+                made = [];
+                _made[name] = made;
+            }
+
             made.Add(element.Id);
         }
 
@@ -81,6 +90,7 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
             Operations =
             [
                 .. own,
+                // The template contributes only the operations that the resource does not define itself.
                 .. Operations(template).Where(operation => !own.Exists(
                     mine => mine.Name == operation.Name && mine.Role == operation.Role)),
             ],

@@ -18,8 +18,8 @@ internal static class AgentProcess
         string[] command, IReadOnlyDictionary<string, string> environment, TimeProvider time, CancellationToken kill)
     {
         string[] variables = [.. environment.Select(each => $"{each.Key}={each.Value.Replace('\0', ' ')}")];
-        // Start through nice, which changes nothing here, because an exec that hangs on a lost file system would block
-        // this thread. A shell would drop variables whose names it cannot use.
+        // An exec that hangs on a lost file system would block this thread, so nice performs it, without changing the
+        // priority. A shell cannot serve that purpose, because it would drop variables whose names it cannot use.
         var launch = new Launch("/usr/bin/nice", ["-n", "0", .. command], variables);
         var process = ChildProcess.Detached(launch, out var standardOutput, out var errors);
         using var reading = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);

@@ -66,11 +66,13 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
             [
                 "/bin/date", $"--date=@{alert.Time.ToUnixTimeSeconds()}.{alert.Time:fff}", $"+{target.TimestampFormat}",
             ];
+            // The timestamp format is one of date(1), so that program formats it.
             var timestamp = await AgentProcess.RunAsync(date, environment, time, end.Token);
             end.Token.ThrowIfCancellationRequested();
             Set(environment, "timestamp", timestamp.Output.TrimEnd('\n'));
             var (code, output) = await AgentProcess.RunAsync([target.Path], environment, time, end.Token);
             if (code is null) kill.ThrowIfCancellationRequested();
+            // A recipient that is a URL may contain a secret, so it is redacted too.
             var url = target.Recipient is { } recipient && recipient.Contains("://") ? recipient : "";
             return new(target.Name, FaultOf(code, target), Redact(output, [url, .. parameters.Values]));
         }
@@ -84,6 +86,7 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
         }
     }
 
+    /// <summary>Describes an exit code. Returns an empty string for success.</summary>
     private static string FaultOf(int? code, AlertTarget target) => code switch
     {
         null => $"the agent was killed after {target.Timeout.TotalSeconds} s",
@@ -101,10 +104,13 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
     /// Reads a secret from a regular file. Pipes and devices, which have no length, are rejected because reading them
     /// may never end.
     /// </summary>
-    private static string ReadSecret(string path) =>
-        (File.ResolveLinkTarget(path, true) ?? new FileInfo(path)) is FileInfo { Length: > 0 and <= MaxFileBytes }
-            ? File.ReadAllText(path).TrimEnd('\r', '\n')
-            : throw new IOException($"{path} must be a regular file of 1 to {MaxFileBytes} bytes");
+    private static string ReadSecret(string path)
+    {
+        var file = File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path);
+        if (file is not FileInfo { Length: > 0 and <= MaxFileBytes })
+            throw new IOException($"{path} must be a regular file of 1 to {MaxFileBytes} bytes");
+        return File.ReadAllText(path).TrimEnd('\r', '\n');
+    }
 
     /// <summary>
     /// Masks secrets in an agent's output. Matches word by word, because an agent splits a parameter that holds

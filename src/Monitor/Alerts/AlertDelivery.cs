@@ -55,10 +55,12 @@ internal sealed class AlertDelivery(
             foreach (var target in assigned.Targets)
             {
                 var key = KeyOf(target);
+                // Duplicate recipients of one alert each need their own key.
                 while (next.ContainsKey(key)) key += "+";
-                var queue = (next[key] = previous.GetValueOrDefault(key) ?? Start(key, assigned, target, agent)).Queue;
-                queue.Node = assigned;
-                queue.Target = target;
+                var recipient = previous.GetValueOrDefault(key) ?? Start(key, assigned, target, agent);
+                next[key] = recipient;
+                recipient.Queue.Node = assigned;
+                recipient.Queue.Target = target;
             }
         }
 
@@ -67,13 +69,15 @@ internal sealed class AlertDelivery(
         var counts = removed.ConvertAll(each => each.Queue.Count);
         foreach (var count in counts.Where(each => each.Queued > 0))
             log.WriteLine($"alert {count.Alert}: {count.Queued} alerts of a removed recipient are dropped");
-        _removed = Sum(_removed.Concat(counts.Select(it => it with { Dropped = it.Dropped + it.Queued, Queued = 0 })));
+        var finalCounts = counts.Select(each => each with { Dropped = each.Dropped + each.Queued, Queued = 0 });
+        _removed = Sum(_removed.Concat(finalCounts));
         _recipients = next;
         _start = null;
         IsDelivering = assigned is not null;
         TryFiles(DeleteUnusedCursors);
     }
 
+    /// <summary>Sends a test alert to each recipient of an alert.</summary>
     /// <param name="id">Empty for all alerts.</param>
     public Task<AlertResult[]> TestAsync(string id, CancellationToken kill) => Task.WhenAll(
         Queues.Where(each => id == "" || each.Target.Id == id).Select(each => each.TestAsync(time.GetUtcNow(), kill)));

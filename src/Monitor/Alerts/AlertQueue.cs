@@ -19,6 +19,7 @@ internal sealed class AlertQueue
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
+    // Lets one call of the agent run at a time, whether for a queued alert or for a test.
     private readonly SemaphoreSlim _turn = new(1);
     private readonly Channel<PendingAlert> _waiting;
     private readonly FeedCursor _cursor;
@@ -28,8 +29,14 @@ internal sealed class AlertQueue
     // The last alert number that was assigned, and the feed position of the last change that was read.
     private (long Sequence, long Position) _read;
     private long _delivered, _failed, _dropped;
+
+    // The number of alerts that are queued, or whose agent is running.
     private int _unfinished;
+
+    // Whether alerts were dropped since the queue was last empty.
     private bool _overflows;
+
+    // The failure of the agent's last call, or empty if it succeeded.
     private string _fault = "";
 
     public AlertQueue(AlertsAssigned node, AlertTarget target, FeedCursor cursor, AlertAgent agent, TextWriter log)
@@ -91,7 +98,8 @@ internal sealed class AlertQueue
                 if (variables is not null)
                 {
                     _unfinished++;
-                    _waiting.Writer.TryWrite(new PendingAlert(++_read.Sequence, entry.Sequence, entry.Time, variables));
+                    _read.Sequence++;
+                    _waiting.Writer.TryWrite(new PendingAlert(_read.Sequence, entry.Sequence, entry.Time, variables));
                 }
                 else if (_unfinished == 0)
                 {
@@ -110,10 +118,12 @@ internal sealed class AlertQueue
             await CallAsync(alert, kill);
             lock (_gate)
             {
-                var (sequence, position) = --_unfinished == 0 ? _read : (alert.Sequence, alert.Position);
+                _unfinished--;
+                // With an empty queue, the cursor also passes the later changes that caused no alert.
+                var (sequence, position) = _unfinished == 0 ? _read : (alert.Sequence, alert.Position);
                 _cursor.Save(sequence, position);
                 if (_overflows && _unfinished == 0) Log($"the queue is empty again; {_dropped} alerts dropped so far");
-                _overflows &= _unfinished > 0;
+                if (_unfinished <= 0) _overflows = false;
             }
 
             // Sync the cursor, because a node is often fenced just after its last alerts. Do it in the background,
@@ -148,7 +158,8 @@ internal sealed class AlertQueue
     private void SkipNumber(Change gap)
     {
         if (gap.Count > 0) _dropped++;
-        Log($"number {++_read.Sequence} is skipped: {gap.Text}");
+        _read.Sequence++;
+        Log($"number {_read.Sequence} is skipped: {gap.Text}");
     }
 
     private void OnDropped(PendingAlert alert)

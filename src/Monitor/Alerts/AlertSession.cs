@@ -11,6 +11,7 @@ namespace Ocf.Monitor;
 /// </summary>
 internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, TextWriter log)
 {
+    /// <summary>The call id of the offer to deliver alerts. Assignments and tests arrive as responses to it.</summary>
     private const ulong OfferCall = 1;
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
@@ -24,6 +25,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
 
     private readonly SemaphoreSlim _sending = new(1);
     private ulong _lastCall = OfferCall;
+    // The node's reason for refusing this monitor, or empty if it has not refused.
     private string _refusal = "";
 
     public async Task RunAsync(CancellationToken stop)
@@ -60,6 +62,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     {
         while (await node.ReadAnyAsync(stop) is { } response)
         {
+            // A node of an earlier release does not know the request, and rejects it without a call id.
             if (response is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
             if (response.Call != OfferCall) continue;
             switch (Connection.Accept(response)?.Answer)

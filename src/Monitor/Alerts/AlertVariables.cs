@@ -13,6 +13,12 @@ internal static class AlertVariables
     /// <summary>The SNMP agent sends no trap if the summary is longer than this.</summary>
     private const int MaxSummaryBytes = 256;
 
+    // Pacemaker's execution statuses of a resource action.
+    private const int StatusDone = 0, StatusTimedOut = 2, StatusError = 4;
+
+    // Exit codes of a resource agent.
+    private const int ExitGenericError = 1, ExitDegraded = 190, ExitDegradedPromoted = 191;
+
     /// <summary>Pacemaker's result texts, indexed by the exit code of a resource agent.</summary>
     private static readonly string[] Results =
     [
@@ -29,6 +35,7 @@ internal static class AlertVariables
             { Kind: ChangeKind.HealthChanged } => (AlertKind.Nodes, OfVerdict(node, "health", change)),
             { Kind: ChangeKind.ForecastChanged } => (AlertKind.Nodes, OfVerdict(node, "forecast", change)),
             _ when OwnState(change) is { } state => (AlertKind.Nodes, OfOwnNode(node, state)),
+            // A remote node reports only the changes above, which concern itself.
             _ when node.IsRemote => default,
             { Kind: ChangeKind.NodeJoined } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "member")),
             { Kind: ChangeKind.NodeLeft } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "lost")),
@@ -80,6 +87,7 @@ internal static class AlertVariables
         // The summary becomes the subject of a mail, so it is one line.
         var result = isConfirmed ? "OK" : "Error" + Part(": ", line?.Text.ReplaceLineEndings(" "));
         var summary = $"Operation off of {change.Node}{origin}: {result}";
+        // Only the number of characters that fit into the limit is needed, so the encoded bytes are discarded.
         Utf8.FromUtf16(summary, stackalloc byte[MaxSummaryBytes], out var fitting, out _);
         return new()
         {
@@ -94,10 +102,10 @@ internal static class AlertVariables
     {
         var (status, code, result) = (action.Outcome, action.ExitCode) switch
         {
-            (AgentOutcome.TimedOut, _) => (2, 1, "Timed Out"),
-            (not AgentOutcome.Exited, _) => (4, 1, "Error"),
-            (_, 190 or 191) => (0, action.ExitCode, "degraded"),
-            (_, var exit) => (0, exit, Results.ElementAtOrDefault(exit) ?? "unknown"),
+            (AgentOutcome.TimedOut, _) => (StatusTimedOut, ExitGenericError, "Timed Out"),
+            (not AgentOutcome.Exited, _) => (StatusError, ExitGenericError, "Error"),
+            (_, ExitDegraded or ExitDegradedPromoted) => (StatusDone, action.ExitCode, "degraded"),
+            (_, var exit) => (StatusDone, exit, Results.ElementAtOrDefault(exit) ?? "unknown"),
         };
         return new()
         {

@@ -23,7 +23,8 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
     {
         // Reject unknown parameters, because ignoring a mistyped limit would send readers to a standby with any lag.
         var limit = DatabaseSettings.ParseSize(query[Lag].ToString());
-        if (query.Count > (limit is null ? 0 : 1))
+        var validParameterCount = limit is null ? 0 : 1;
+        if (query.Count > validParameterCount)
             return (400, "the only parameter is 'lag', in bytes or as in 16kB, 64MB and 1GB");
         var named = snapshot.Status.Facts.Databases.Where(each => id == "" || each.Id == id).ToList();
         if (named is []) return (404, "no such resource has the agent ocf:ocf:postgresql; use /promoted/ID for others");
@@ -36,8 +37,7 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
         var role = copy.Role == Primary ? HealthRoutes.Promoted : HealthRoutes.Unpromoted;
         if (HealthRoutes.Judge(snapshot, role, database.Id) is (not 200, var why)) return (503, why);
         if (limit is null || copy.Role == Primary) return (200, what);
-        return copy.Lag is { } lag
-            ? (lag <= limit ? 200 : 503, $"{what}, with a lag of {CopyWords.Size(lag)}")
-            : (503, $"{what}, and does not stream");
+        if (copy.Lag is not { } lag) return (503, $"{what}, and does not stream");
+        return (lag <= limit ? 200 : 503, $"{what}, with a lag of {CopyWords.Size(lag)}");
     }
 }

@@ -24,8 +24,10 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
         // A browser that reconnects repeats its URL, so the header wins.
         var id = (string?)request.Headers["Last-Event-ID"] ?? (string?)request.Query["after"]
             ?? await IdAtAsync(observer.LastSequence);
-        if (id.Split('-') is not { Length: 1 or 2 } parts
-            || !parts.All(part => long.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out _)))
+        var parts = id.Split('-');
+        var isValid = parts.Length <= 2
+            && parts.All(part => long.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out _));
+        if (!isValid)
         {
             await context.AnswerAsync(
                 code: 400, "'after' and Last-Event-ID take the id of an event, or a sequence number");
@@ -33,9 +35,15 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
         }
 
         var after = long.Parse(parts[0], CultureInfo.InvariantCulture);
-        if (parts.Length == 2 && await IdAtAsync(after) is var known && known.Contains('-') && known != id)
-            after = ForeignFeedPosition;
+        if (parts.Length == 2)
+        {
+            // The id is from another feed if this feed has an entry with the same sequence number and another time.
+            var localId = await IdAtAsync(after);
+            if (localId.Contains('-') && localId != id) after = ForeignFeedPosition;
+        }
+
         context.Response.ContentType = "text/event-stream";
+        // Keeps an nginx proxy from buffering the stream.
         context.Response.Headers["X-Accel-Buffering"] = "no";
         if (HttpMethods.IsHead(request.Method)) return;
         // With this id a client that is disconnected before its first event misses nothing.
@@ -75,10 +83,12 @@ internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
     /// <summary>
     /// Returns the event id for a sequence number, or the bare number if the feed does not have that entry.
     /// </summary>
-    private async Task<string> IdAtAsync(long sequence) =>
-        sequence > 0 && sequence <= observer.LastSequence
-        && await observer.FollowAsync(sequence - 1, CancellationToken.None).FirstAsync() is var entry
-        && entry.Sequence == sequence ? IdOf(entry) : $"{sequence}";
+    private async Task<string> IdAtAsync(long sequence)
+    {
+        if (sequence <= 0 || sequence > observer.LastSequence) return $"{sequence}";
+        var entry = await observer.FollowAsync(sequence - 1, CancellationToken.None).FirstAsync();
+        return entry.Sequence == sequence ? IdOf(entry) : $"{sequence}";
+    }
 
     private static string IdOf(FeedEntry entry) => $"{entry.Sequence}-{entry.Change.At}";
 

@@ -26,14 +26,18 @@ internal static class HealthRoutes
         foreach (var route in new[] { $"/{check.Name}", $"/{check.Name}/*" })
             Check(route, check.Judge, reads: SnapshotReader.AllDatabases);
 
+        // Maps one check. The snapshot covers what 'reads' selects, or by default the resource that the path names.
         void Check(string route, Func<Snapshot, string, IQueryCollection, (int, string)> judge, string? reads = null) =>
             routes.Map(route, async context =>
             {
                 var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var named] ? named : "";
                 var snapshot = await observer.GetHealthAsync(reads ?? id, context.RequestAborted);
-                var (code, line) = !snapshot.IsAnswering ? (503, snapshot.Problem)
-                    : snapshot.MayBeOutdated() ? (503, "other members do not hear this node, and may have replaced it")
-                    : judge(snapshot, id, context.Request.Query);
+                (int, string) result;
+                if (!snapshot.IsAnswering) result = (503, snapshot.Problem);
+                else if (snapshot.MayBeOutdated())
+                    result = (503, "other members do not hear this node, and may have replaced it");
+                else result = judge(snapshot, id, context.Request.Query);
+                var (code, line) = result;
                 await context.AnswerAsync(code, line);
             }, RouteKind.HealthCheck);
     }
@@ -61,6 +65,7 @@ internal static class HealthRoutes
         return obstacles.Contains(null) ? (200, $"{id} is {role} on {node}") : (503, $"{obstacles[0]} on {node}");
     }
 
+    /// <summary>Indexes each resource under its own id, and under those of its group and its clone.</summary>
     private static ILookup<string, ResourceSummary> IndexOf(ClusterStatus status) => (
         from resource in status.Resources
         let ofClone = resource.InClone is { } clone ? SnapshotReader.SpellingsOf(clone.Id) : []
@@ -89,6 +94,7 @@ internal static class HealthRoutes
         bool IsLocal(InstanceSummary instance) => instance.Node == snapshot.Status.Details.Node;
     }
 
+    /// <summary>Describes why a group does not have the role on this node. Returns null if it has the role.</summary>
     private static string? Obstacle(ClusterStatus status, string role, List<ResourceSummary> members)
     {
         // A group whose last members are disabled is complete without them.

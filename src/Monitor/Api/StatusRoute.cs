@@ -34,7 +34,8 @@ internal sealed class StatusRoute(IClusterObserver observer)
             using var stream = new MemoryStream();
             StatusJson.Write(snapshot.Status with { Survival = snapshot.Survival }, snapshot.TakenAt, stream);
             _written = snapshot.Status;
-            return _json = stream.GetBuffer().AsMemory(0, (int)stream.Length);
+            _json = stream.GetBuffer().AsMemory(0, (int)stream.Length);
+            return _json;
         }
     }
 }

@@ -18,20 +18,26 @@ internal sealed class AccessToken
         _hash = SHA256.HashData(Encoding.UTF8.GetBytes(text));
     }
 
-    public bool Accepts(string authorization) =>
-        authorization.Split(' ', 2, StringSplitOptions.TrimEntries) is [var scheme, var credentials]
-        && scheme.ToLowerInvariant() switch
+    /// <summary>Whether the value of an Authorization header has the token, in the Bearer or Basic scheme.</summary>
+    public bool Accepts(string authorization)
+    {
+        if (authorization.Split(' ', 2, StringSplitOptions.TrimEntries) is not [var scheme, var credentials])
+            return false;
+        return scheme.ToLowerInvariant() switch
         {
             "bearer" => Matches(Encoding.UTF8.GetBytes(credentials)),
             "basic" => Matches(PasswordOf(credentials)),
             _ => false,
         };
+    }
 
+    /// <summary>Returns the password of a Base64 <c>USER:PASSWORD</c>, or no bytes if that is malformed.</summary>
     private static byte[] PasswordOf(string credentials)
     {
         var bytes = new byte[credentials.Length];
-        return Convert.TryFromBase64String(credentials, bytes, out var length)
-            && Array.IndexOf(bytes, (byte)':', 0, length) is >= 0 and var colon ? bytes[(colon + 1)..length] : [];
+        if (!Convert.TryFromBase64String(credentials, bytes, out var length)) return [];
+        var colon = Array.IndexOf(bytes, (byte)':', 0, length);
+        return colon >= 0 ? bytes[(colon + 1)..length] : [];
     }
 
     /// <summary>

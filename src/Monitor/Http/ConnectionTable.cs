@@ -9,6 +9,7 @@ namespace Ocf.Monitor;
 internal sealed class ConnectionTable
 {
     private readonly Lock _gate = new();
+    // The open connections, with the one that has been idle longest first.
     private readonly List<ConnectionContext> _open = [];
     private readonly HashSet<string> _busy = [];
 
@@ -19,7 +20,10 @@ internal sealed class ConnectionTable
         {
             _open.Add(connection);
             if (_open.Count > HttpLimits.Connections)
-                _open.Remove(evicted = _open.First(each => !_busy.Contains(each.ConnectionId)));
+            {
+                evicted = _open.First(each => !_busy.Contains(each.ConnectionId));
+                _open.Remove(evicted);
+            }
         }
 
         try
@@ -47,7 +51,12 @@ internal sealed class ConnectionTable
             lock (_gate)
             {
                 _busy.Remove(id);
-                if (_open.Find(each => each.ConnectionId == id) is { } used && _open.Remove(used)) _open.Add(used);
+                if (_open.Find(each => each.ConnectionId == id) is { } used)
+                {
+                    // Move it to the end, so that it is evicted last.
+                    _open.Remove(used);
+                    _open.Add(used);
+                }
             }
         }
     }

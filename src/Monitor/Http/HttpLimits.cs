@@ -1,10 +1,11 @@
 namespace Ocf.Monitor;
 
-/// <summary>The limits that docs/reference/http.md states.</summary>
+/// <summary>The size, count and time limits of the monitor's HTTP server. docs/reference/http.md states them.</summary>
 internal sealed record HttpLimits
 {
     public const int RequestLineBytes = 8192, HeaderBytes = 16384, Headers = 64, BufferBytes = 32768;
 
+    /// <summary>How many connections, document responses and event streams may be open at the same time.</summary>
     public const int Connections = 256, Documents = 32, Streams = 32;
 
     /// <summary>

@@ -9,6 +9,10 @@ namespace Ocf.Pacemaker;
 /// <param name="resolve">Finds the resources that ids stand for.</param>
 internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResource>> resolve)
 {
+    /// <summary>
+    /// Returns the links of an order. In a sequential set each resource waits for the one before it, and each set waits
+    /// for the previous set.
+    /// </summary>
     public IEnumerable<OrderLink> Of(OrderConstraint order)
     {
         if (order.Sets.Count == 0)
@@ -49,9 +53,11 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
         return members.Zip(members.Skip(1));
     }
 
+    /// <summary>Returns the first resource of a sequential set, or all resources of any other set.</summary>
     private ModelResource[] Head(ResourceSet set) =>
         [.. resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
 
+    /// <summary>Returns the last resource of a sequential set, or all resources of any other set.</summary>
     private ModelResource[] Tail(ResourceSet set) =>
         [.. resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
 }

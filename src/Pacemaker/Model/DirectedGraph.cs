@@ -6,6 +6,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class DirectedGraph
 {
+    /// <summary>The number of bits in the <c>ulong</c> that one pass of <see cref="HavePaths"/> propagates.</summary>
     private const int QuestionsPerPass = 64;
 
     private readonly int[] _componentOf;
@@ -33,20 +34,26 @@ internal sealed class DirectedGraph
     public int ComponentOf(int vertex) => _componentOf[vertex];
 
     /// <summary>
-    /// Answers for each question whether a path leads from one of its sources to its target. A search for each question
-    /// would take quadratic time on a long chain. So questions with the same array of sources share one bit, and one
-    /// pass in topological order carries 64 bits along the edges.
+    /// Returns for each query whether a path leads from one of its sources to its target. One search per query would
+    /// take quadratic time on a long chain. Instead, queries with the same array of sources form a group that is given
+    /// one bit, and one pass in topological order propagates the bits of 64 groups along the edges.
     /// </summary>
     public bool[] HavePaths(IReadOnlyList<(int[] Sources, int Target)> questions)
     {
         var answers = new bool[questions.Count];
+        // For each component, the bits of the groups whose sources reach it.
         var reached = new ulong[_componentOf.Length];
-        var bySources = Enumerable.Range(0, questions.Count).GroupBy(i => questions[i].Sources)
-            .Where(same => same.Key.Length > 0)
+        var groups = Enumerable.Range(0, questions.Count)
+            .GroupBy(i => questions[i].Sources)
+            .Where(same => same.Key.Length > 0);
+        // Edges never lead to a lower component number, so a group's paths all lie between First and Last.
+        var bySources = groups
             .Select(same => (
-                Questions: same, First: same.Key.Min(ComponentOf),
+                Questions: same,
+                First: same.Key.Min(ComponentOf),
                 Last: same.Max(i => ComponentOf(questions[i].Target))))
-            .Where(each => each.First <= each.Last).OrderBy(each => each.First);
+            .Where(each => each.First <= each.Last)
+            .OrderBy(each => each.First);
         foreach (var pass in bySources.Chunk(QuestionsPerPass))
         {
             var first = pass[0].First;
@@ -105,6 +112,7 @@ internal sealed class DirectedGraph
         return componentOf;
     }
 
+    /// <summary>Copies the bits of each component in the range to its successors in the range.</summary>
     private void Propagate(ulong[] reached, int first, int last)
     {
         for (var component = first; component <= last; component++)

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>What a check needs beyond the files of the cluster.</summary>
+/// <summary>The services that the checks of a configuration (<c>ocf doctor</c>) need besides its files.</summary>
 public interface IDoctorTools
 {
     /// <summary>Returns the meta-data of an OCF agent, or null if the agent is not installed here.</summary>

@@ -25,10 +25,13 @@ internal sealed record Mistake(MistakeSite Site, bool IsError, string Problem, s
 /// <param name="Resource">Null for an option of the cluster.</param>
 internal sealed record MistakeSite(ModelResource? Resource)
 {
+    /// <summary>The name of the cluster option.</summary>
     public string? Option { get; init; }
 
+    /// <summary>The name of the resource's parameter.</summary>
     public string? Parameter { get; init; }
 
+    /// <summary>The name of the resource's meta attribute.</summary>
     public string? Meta { get; init; }
 
     public OperationDefinition? Operation { get; init; }

@@ -58,9 +58,13 @@ internal sealed class ModelResource(
 
     private int MaxPromotedReplicas => Outermost.Definition.Container?.PromotedMax ?? 0;
 
+    /// <summary>
+    /// Returns the value of a parameter, or else that of its variant that names a file. Null if neither is set.
+    /// </summary>
     public string? Parameter(string name) =>
         definition.Parameters.ValueOf(name) ?? definition.Parameters.ValueOf(name + ParameterName.FileSuffix);
 
+    /// <summary>Returns a meta attribute: its own, or else its nearest ancestor's, or else the default.</summary>
     public string? Meta(string name) =>
         definition.Meta.ValueOf(name) ?? (parent is null ? defaults.ValueOf(name) : parent.Meta(name));
 

@@ -42,26 +42,36 @@ internal sealed class OrderGraph
     public IEnumerable<(T Item, bool Waits)> Test<T>(IEnumerable<T> items, Func<T, ActionWait> waitOf)
     {
         var all = items.ToList();
+        // The graph answers queries together only if they share the same array of sources, so the arrays are cached.
         var sources = new Dictionary<(IReadOnlyList<ModelResource>, string), int[]>();
-        return all.Zip(_graph.HavePaths([.. all.Select(waitOf).Select(QuestionOf)]));
+        var answers = _graph.HavePaths([.. all.Select(waitOf).Select(QuestionOf)]);
+        return all.Zip(answers);
 
         (int[], int) QuestionOf(ActionWait wait)
         {
-            if (!sources.TryGetValue((wait.AnyOf, wait.FirstAction), out var vertices))
-                sources[(wait.AnyOf, wait.FirstAction)] = vertices =
-                    [.. wait.AnyOf.Select(first => End(first, wait.FirstAction))];
+            var key = (wait.AnyOf, wait.FirstAction);
+            if (!sources.TryGetValue(key, out var vertices))
+            {
+                vertices = [.. wait.AnyOf.Select(first => End(first, wait.FirstAction))];
+                sources[key] = vertices;
+            }
+
             return (vertices, Beginning(wait.Then, wait.ThenAction));
         }
     }
 
+    /// <summary>
+    /// Adds the edges that need no constraint: between a resource and its members, between the members of an ordered
+    /// group, and between the actions of a promotable resource.
+    /// </summary>
     private void AddImpliedOrders(ModelResource resource)
     {
         var isOrderedGroup = resource.Kind == ResourceKind.Group
             && CibValue.Flag(resource.Definition.Meta.ValueOf("ordered") ?? "") != false;
         var isPromotable = resource.IsPromotable;
-        foreach (var action in Actions.Take(isPromotable ? Actions.Length : 2))
+        foreach (var action in Actions.Where(each => isPromotable || each is "start" or "stop"))
         {
-            // An action that nothing waits for needs a vertex too, because a question may name it.
+            // An action that nothing waits for needs a vertex too, because a query may name it.
             _ = End(resource, action);
             foreach (var member in resource.Children)
             {
@@ -108,8 +118,13 @@ internal sealed class OrderGraph
     private int End(ModelResource resource, string action) =>
         VertexOf((resource.Index, action, resource.Children.Count > 0));
 
-    private int VertexOf((int, string, bool) key) =>
-        _vertices.TryGetValue(key, out var vertex) ? vertex : _vertices[key] = _vertexCount++;
+    private int VertexOf((int, string, bool) key)
+    {
+        if (_vertices.TryGetValue(key, out var vertex)) return vertex;
+        vertex = _vertexCount++;
+        _vertices[key] = vertex;
+        return vertex;
+    }
 }
 
 /// <summary>

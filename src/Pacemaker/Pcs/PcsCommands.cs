@@ -5,14 +5,16 @@ namespace Ocf.Pacemaker;
 /// <summary>Applies one command of pcs(8), version 0.9 to 0.12, to a draft, and reports what it cannot apply.</summary>
 internal static partial class PcsCommands
 {
+    /// <summary>Applies a command, given as all its words from <c>pcs</c> on.</summary>
     /// <returns>Whether it has changed the draft.</returns>
     public static bool Apply(List<CibWord> all, PcsDraft draft)
     {
         var (plain, flags) = PcsFlags.Split(all);
         var words = new CibStatement(plain);
         var text = string.Join(' ', plain.Skip(1).Select(each => each.Text));
-        if (ChangesNothing().IsMatch(text) || (flags.Take("--help") ?? flags.Take("--simulate")) is not null)
-            return false;
+        if (ChangesNothing().IsMatch(text)) return false;
+        var dryRunFlag = flags.Take("--help") ?? flags.Take("--simulate");
+        if (dryRunFlag is not null) return false;
         var subject = words.Take("a command");
         var impact = subject.Text switch
         {
@@ -41,14 +43,24 @@ internal static partial class PcsCommands
         return true;
     }
 
-    private static bool Dispatch(string subject, CibStatement words, PcsFlags flags, PcsDraft draft) =>
-        new PcsSettingCommands(words, flags, draft).Apply(subject)
-        || new PcsSetupCommands(words, flags, draft).Apply(subject)
-        || (subject == "constraint" && new PcsConstraintCommands(words, draft).Apply())
-        || (subject is "resource" or "stonith"
-            && new PcsResourceCommands(words, flags, draft).Apply(isDevice: subject == "stonith"));
+    /// <summary>Offers the command to each parser in turn. Returns false if none of them knows it.</summary>
+    private static bool Dispatch(string subject, CibStatement words, PcsFlags flags, PcsDraft draft)
+    {
+        if (new PcsSettingCommands(words, flags, draft).Apply(subject)) return true;
+        if (new PcsSetupCommands(words, flags, draft).Apply(subject)) return true;
+        return subject switch
+        {
+            "constraint" => new PcsConstraintCommands(words, draft).Apply(),
+            "resource" or "stonith" =>
+                new PcsResourceCommands(words, flags, draft).Apply(isDevice: subject == "stonith"),
+            _ => false,
+        };
+    }
 
-    /// <summary>Commands that show something, or that act on the running cluster and leave its configuration.</summary>
+    /// <summary>
+    /// Matches the commands that leave the configuration unchanged, because they only show something or act on the
+    /// running cluster. The text has neither the leading <c>pcs</c> nor flags.
+    /// </summary>
     [GeneratedRegex(
         """
         ^( \w*$ | (status|pcsd|client|qdevice|host\ auth(?!.*addr=)|config\ backup|quorum\ expected-votes)\b

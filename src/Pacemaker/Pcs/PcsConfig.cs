@@ -4,14 +4,19 @@ using static Ocf.Pacemaker.ImportImpact;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Reads the output of <c>pcs config</c>, in the layouts of pcs 0.9 to 0.12, or some sections.</summary>
+/// <summary>
+/// Parses the output of <c>pcs config</c> into a CIB, for the importer. It reads the layouts of pcs 0.9 to 0.12, and
+/// also a text that has only some of the sections.
+/// </summary>
 internal sealed partial class PcsConfig
 {
     private readonly PcsDraft _draft = new();
     private CibWord? _name;
 
+    /// <summary>Whether the text is the complete output, which is recognized by its list of nodes.</summary>
     public static bool IsWhole(string text) => Heading().IsMatch(text);
 
+    /// <summary>Whether the text has resources or location constraints in the layout of <c>pcs config</c>.</summary>
     public static bool IsPart(string text) => Sign().IsMatch(text);
 
     /// <exception cref="CibFault">A line is of a known kind, and has a mistake.</exception>
@@ -20,8 +25,9 @@ internal sealed partial class PcsConfig
         CibText.Check(text);
         var reader = new PcsConfig();
         var sections = PcsLine.Parse(
-            text, line => reader.SectionOf(line) is not null,
-                (place, what) => reader._draft.Assume(place, Setup, what));
+            text,
+            line => reader.SectionOf(line) is not null,
+            (place, what) => reader._draft.Assume(place, Setup, what));
         foreach (var section in sections)
             if (reader.SectionOf(section) is var (impact, read))
             {
@@ -32,8 +38,8 @@ internal sealed partial class PcsConfig
         var draft = reader._draft;
         if (reader._name is { Text: not "" } name)
             draft.DefaultSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
-        foreach (var (index, _) in Paste.Lines(text).Index()
-            .Where(it => PcsScript.Recognizes(it.Item, orCommented: true)))
+        var commandLines = Paste.Lines(text).Index().Where(it => PcsScript.Recognizes(it.Item, orCommented: true));
+        foreach (var (index, _) in commandLines)
             draft.Remark(
                 new CibWord(Text: "", index + 1, Column: 1, Unquoted: 0),
                 Placement,
@@ -84,6 +90,7 @@ internal sealed partial class PcsConfig
     private void ReportUnprinted()
     {
         if (_draft.Section("nodes").Elements().Any(node => node.HasElements)) return;
+        // Attributes whose names begin with '#' are built in, so they need no definition.
         var needing = _draft.Section("constraints").Descendants()
             .Where(each => each.Text("attribute") + each.Text("node-attribute") is [not '#', ..])
             .Concat(_draft.Section("resources").Descendants("utilization"));
@@ -96,7 +103,8 @@ internal sealed partial class PcsConfig
 
     private void Nodes(PcsLine section)
     {
-        foreach (var name in section.Consume("").Prepend(section).SelectMany(line => line.Words().TakeAll(_ => true)))
+        var lines = section.Consume("").Prepend(section);
+        foreach (var name in lines.SelectMany(line => line.Words().TakeAll(_ => true)))
         {
             // Corosync may know the same nodes by other names. Pacemaker's names come later, and replace them.
             if (section.Label == "Pacemaker Nodes" && !section.IsRead) _draft.Section("nodes").RemoveNodes();
@@ -121,15 +129,20 @@ internal sealed partial class PcsConfig
             "Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
         foreach (var level in target.Consume(each => Level().IsMatch(each.Whole.Text)))
         {
-            var name = target.Rest.Text;
             var parts = Level().Match(level.Whole.Text).Groups;
-            // Before pcs 0.11, a pattern can be told from a name only by its characters.
-            var kind = target.Label == "Target (regexp)" ? "regexp"
-                : target.Rest.IsPair ? "attrib"
-                : name.AsSpan().ContainsAny("*+?[(|^$\\") ? "regexp" : "node";
-            _draft.Section("fencing-topology").Add(PcsElements.Level(
-                level.Whole.With(parts[1].Value), kind, name, parts[2].Value.Split(' ').Select(level.Whole.With)));
+            var index = level.Whole.With(parts[1].Value);
+            var devices = parts[2].Value.Split(' ').Select(level.Whole.With);
+            _draft.Section("fencing-topology").Add(
+                PcsElements.Level(index, GetTargetKind(target), target.Rest.Text, devices));
         }
+    }
+
+    private static string GetTargetKind(PcsLine target)
+    {
+        if (target.Label == "Target (regexp)") return "regexp";
+        if (target.Rest.IsPair) return "attrib";
+        // Before pcs 0.11, only its characters distinguish a pattern from a node name.
+        return target.Rest.Text.AsSpan().ContainsAny("*+?[(|^$\\") ? "regexp" : "node";
     }
 
     private void Alerts(PcsLine section)
@@ -143,6 +156,7 @@ internal sealed partial class PcsConfig
 
         XElement Add(PcsLine line, string kind, XElement parent)
         {
+            // The text is "ID" or "ID (NAME=VALUE)".
             var parts = line.Rest.Text.Split(" (", 2);
             var element = line.Rest.Element(kind, ("id", parts[0]));
             if (parts is [_, [.. var option, ')']]) line.Rest.With(option).SetOn(element);
@@ -169,8 +183,10 @@ internal sealed partial class PcsConfig
     private void Tags(PcsLine section)
     {
         foreach (var line in section.Consume(each => each is { Label: "", Children: [_, ..] }))
-            _draft.Add(_draft.Section("tags"), line.Whole.Element("tag", ("id", line.Whole.Text)))
-                .Add(line.Consume("").Select(each => each.Whole.Element("obj_ref", ("id", each.Whole.Text))));
+        {
+            var tag = _draft.Add(_draft.Section("tags"), line.Whole.Element("tag", ("id", line.Whole.Text)));
+            tag.Add(line.Consume("").Select(each => each.Whole.Element("obj_ref", ("id", each.Whole.Text))));
+        }
     }
 
     private void Votes(PcsLine section)
@@ -198,6 +214,7 @@ internal sealed partial class PcsConfig
     [GeneratedRegex(@"^[ \t]*(Resource: \S+\s+\(class=|Location Constraints:)", RegexOptions.Multiline)]
     private static partial Regex Sign();
 
+    /// <summary>Matches a line such as <c>Level 1 - ipmi pdu</c>, and captures the index and the devices.</summary>
     [GeneratedRegex(@"^Level (\d+)(?: -|:) ([^()]+?)(?: \(id:.*\))?$")]
     private static partial Regex Level();
 }

@@ -22,8 +22,8 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     public static XElement Rule(PcsLine line)
     {
         var rule = Finish(line, line.Words(), line.Whole.Element("rule"));
-        rule.Add(
-            line.Consume("Rule", "Expression").Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
+        var operands = line.Consume("Rule", "Expression");
+        rule.Add(operands.Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
         return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
     }
 
@@ -33,9 +33,15 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
             if (line.Label == "Resource Sets") Read(line);
             else if (line.Label == "Set Constraint") ReadSets(line);
             else if (line.Label != "") ReadLocations(line);
-            else if (line.Words() is var words && Sentence(words, line.Whole.Element(kind)) is { } constraint)
-                Add(line, words, constraint);
-            else line.IsRead = false;
+            else ReadSentence(line);
+    }
+
+    /// <summary>Reads a constraint from a line without a label, or marks the line as unread if it has none.</summary>
+    private void ReadSentence(PcsLine line)
+    {
+        var words = line.Words();
+        if (Sentence(words, line.Whole.Element(kind)) is { } constraint) Add(line, words, constraint);
+        else line.IsRead = false;
     }
 
     private static XElement Expression(PcsLine line)
@@ -51,6 +57,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         return Finish(line, words, expression);
     }
 
+    /// <summary>Sets the options from the rest of the line and the lines below on the element. Returns it.</summary>
     private static XElement Finish(PcsLine line, CibStatement words, XElement element)
     {
         words.ParseOptions(element).WithOptions(line.ConsumePairs());
@@ -59,7 +66,9 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
 
     private void Add(PcsLine line, CibStatement words, XElement constraint)
     {
-        constraint.Add(line.Consume("Rules").Append(line).SelectMany(each => each.Consume("Rule")).Select(Rule));
+        // Rules are either below a "Rules" label or directly below the constraint.
+        var ruleParents = line.Consume("Rules").Append(line);
+        constraint.Add(ruleParents.SelectMany(each => each.Consume("Rule")).Select(Rule));
         draft.AddConstraint(Finish(line, words, constraint));
     }
 
@@ -84,6 +93,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
 
         return constraint;
 
+        // Parses "[ACTION or ROLE] [resource] ID" into the attributes that begin with the name. Roles are capitalized.
         void Side(string name)
         {
             // pcs omits an action that the CIB lacks. In Pacemaker the second action then defaults to the first.
@@ -127,11 +137,15 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     {
         var named = (resource.Label == "Resource" ? "rsc" : "rsc-pattern", resource.Rest.Text);
         foreach (var list in resource.Consume("Enabled on", "Disabled on", "Constraint"))
-        foreach (var line in list.Rest.Text == "" ? list.Consume("Node") : [list])
         {
-            var words = line.Words();
-            var first = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
-            Add(line, words, line.Whole.Element(kind, named, first));
+            // A single location follows the label on the same line. Otherwise each has a line below the label.
+            List<PcsLine> lines = list.Rest.Text == "" ? list.Consume("Node") : [list];
+            foreach (var line in lines)
+            {
+                var words = line.Words();
+                var first = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
+                Add(line, words, line.Whole.Element(kind, named, first));
+            }
         }
     }
 
@@ -142,13 +156,16 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         foreach (var each in line.Consume("Resource Set"))
         {
             var set = each.Whole.Element("resource_set").WithOptions(each.ConsumePairs());
-            var members = each.Consume("Resources").SelectMany(list => list.Consume("").Prepend(list))
-                .SelectMany(list => list.Words().TakeAll(_ => true)).ToList();
+            var members = each.Consume("Resources")
+                .SelectMany(list => list.Consume("").Prepend(list))
+                .SelectMany(list => list.Words().TakeAll(_ => true))
+                .ToList();
             set.Add(members.Select(member => member.Element("resource_ref", ("id", member.Text))));
             constraint.Add(set);
-            if (kind is "rsc_order" or "rsc_colocation" && members.Count > 1
-                && CibValue.Flag(set.Text("sequential")) != false
-                && members.SequenceEqual(members.OrderBy(member => member.Text, StringComparer.Ordinal)))
+            var doesOrderMatter = kind is "rsc_order" or "rsc_colocation" && members.Count > 1
+                && CibValue.Flag(set.Text("sequential")) != false;
+            var sortedMembers = members.OrderBy(member => member.Text, StringComparer.Ordinal);
+            if (doesOrderMatter && members.SequenceEqual(sortedMembers))
                 draft.Remark(
                     members[0], ImportImpact.Placement,
                     "some versions of pcs print a set sorted by name: check this order, or use 'pcs cluster cib'");

@@ -2,22 +2,22 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>The resources and fence devices in the output of <c>pcs config</c>.</summary>
+/// <summary>Parses the resources and fence devices in the output of <c>pcs config</c> into a draft.</summary>
 internal sealed class PcsConfigResources(PcsDraft draft)
 {
+    /// <summary>Adds the resources that are indented below a line to <paramref name="outer"/>, recursively.</summary>
     public void ReadMembers(PcsLine parent, XElement outer)
     {
-        // A device in a group or clone is printed there, and again among the devices.
+        // A device in a group or clone is printed there, and again among the devices. The repetition is skipped.
         if (parent.Label == "Stonith Devices")
-            foreach (var again in parent.Consume(line => line.Label == "Resource"
-                && draft.Find(line.Rest.Text.Split(' ')[0]) is { } first && first.Text("class") == "stonith"
-                && first.Parent != outer))
+            foreach (var again in parent.Consume(line => IsDeviceDefinedElsewhere(line, outer)))
                 again.Children.Clear();
         foreach (var line in parent.Consume("Resource", "Group", "Clone", "Master", "Bundle"))
         {
             var words = line.Words();
             var kind = line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant();
-            var resource = draft.Add(outer, words.ParseOptions(words.Begin(kind)));
+            var resource = words.ParseOptions(words.Begin(kind));
+            draft.Add(outer, resource);
             if (words.Next is not null) throw words.Expected("the end of the line");
             ReadSets(line, resource);
             foreach (var list in line.Consume("Operations")) ReadOperations(list, resource.Part("operations"));
@@ -30,6 +30,14 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         }
     }
 
+    private bool IsDeviceDefinedElsewhere(PcsLine line, XElement outer)
+    {
+        if (line.Label != "Resource") return false;
+        var id = line.Rest.Text.Split(' ')[0];
+        return draft.Find(id) is { } existing && existing.Text("class") == "stonith" && existing.Parent != outer;
+    }
+
+    /// <summary>Reads the description and attribute sets below a line into <paramref name="owner"/>.</summary>
     public static void ReadSets(PcsLine parent, XElement owner)
     {
         foreach (var line in parent.Consume("Description")) owner.SetAttributeValue("description", line.Rest.Text);
@@ -65,7 +73,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
             var (name, pairs) = line.Values(hasId: true);
             var isBlock = line != list && line.Label != "";
             if (isBlock && name is not null) pairs.Add(name.With($"id={name.Text}"));
-            var action = isBlock ? line.Whole.With(line.Label) : name ?? throw line.Rest.Fault("expected an action");
+            var action = isBlock ? line.Whole.With(line.Label) : name;
+            if (action is null) throw line.Rest.Fault("expected an action");
             var operation = PcsElements.Operation(action, [.. pairs, .. line.ConsumePairs()]);
             ReadSets(line, operation);
             operations.Add(operation);
@@ -81,8 +90,11 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         foreach (var list in parent.Consume("Storage Mapping"))
             bundle.Part("storage").Add(list.Consume("").Select(line => Element(line, "storage-mapping")));
 
-        static XElement Element(PcsLine line, string kind) => line.Values(hasId: true) is (null, var pairs)
-            ? line.Whole.Element(kind).WithOptions([.. pairs, .. line.ConsumePairs()])
-            : throw line.Rest.Fault("expected NAME=VALUE");
+        static XElement Element(PcsLine line, string kind)
+        {
+            var (name, pairs) = line.Values(hasId: true);
+            if (name is not null) throw line.Rest.Fault("expected NAME=VALUE");
+            return line.Whole.Element(kind).WithOptions([.. pairs, .. line.ConsumePairs()]);
+        }
     }
 }

@@ -20,32 +20,44 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         else if (words.TakePhrase("rule add")) AddRule(draft.Get(words.TakeName("a constraint"), "rsc_location"));
         else if (words.TakePhrase("location add")) AddLocation(words.TakeName("an id"), TakeTarget());
         else if (words.TakePhrase("location")) Location(TakeTarget());
-        else if (words.TakeKeyword("order", "colocation", "ticket") is { } kind)
-        {
-            var constraint = words.Next?.Is("set") == true ? words.ParseSets(kind.Element($"rsc_{kind.Text}"))
-                : kind.Is("order") ? Order(kind)
-                : kind.Is("ticket") ? Ticket(words.Require("add")) : Colocation(words.Require("add"));
-            if (kind.Is("colocation") && constraint.Attribute("score") is null)
-                constraint.SetAttributeValue("score", Infinity);
-            draft.AddConstraint(constraint);
-        }
+        else if (words.TakeKeyword("order", "colocation", "ticket") is { } kind) AddConstraintOfKind(kind);
         else return false;
 
         return true;
+    }
+
+    /// <summary>Adds an order, a colocation or a ticket constraint.</summary>
+    private void AddConstraintOfKind(CibWord kind)
+    {
+        XElement constraint;
+        if (words.Next?.Is("set") == true) constraint = words.ParseSets(kind.Element($"rsc_{kind.Text}"));
+        else if (kind.Is("order")) constraint = Order(kind);
+        else if (kind.Is("ticket")) constraint = Ticket(words.Require("add"));
+        else constraint = Colocation(words.Require("add"));
+
+        if (kind.Is("colocation") && constraint.Attribute("score") is null)
+            constraint.SetAttributeValue("score", Infinity);
+        draft.AddConstraint(constraint);
     }
 
     private string Name() => words.TakeName("a name").Text;
 
     private string? TakeScore() => words.TakeIf(word => CibValue.Score(word.Text) is not null)?.Text;
 
+    /// <summary>Reads the resource of a location, or <c>regexp%PATTERN</c>, as an XML attribute and value.</summary>
     private (string Attribute, string Name) TakeTarget() => words.Take("a resource").Text.Split('%', 2) switch
     {
         ["regexp", var pattern] => ("rsc-pattern", pattern),
         var parts => ("rsc", parts[^1]),
     };
 
-    private void AddLocation(CibWord id, (string, string) target) => draft.AddConstraint(words.ParseOptions(
-        id.Element("rsc_location", ("id", id.Text), target, ("node", Name()), ("score", TakeScore()))));
+    private void AddLocation(CibWord id, (string, string) target)
+    {
+        var node = Name();
+        var score = TakeScore();
+        var location = id.Element("rsc_location", ("id", id.Text), target, ("node", node), ("score", score));
+        draft.AddConstraint(words.ParseOptions(location));
+    }
 
     private void Location((string Attribute, string Name) target)
     {
@@ -61,21 +73,24 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         {
             var score = node.IsPair ? node.Value : Infinity;
             // A second score for the same node replaces the first.
-            draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "").Where(each => each.Parent is not null
-                && each.Text(target.Attribute) == target.Name && each.Text("node") == node.Name).Remove();
+            draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "")
+                .Where(each => each.Parent is not null)
+                .Where(each => each.Text(target.Attribute) == target.Name && each.Text("node") == node.Name)
+                .Remove();
             draft.AddConstraint(node.Element(
                 "rsc_location", target, ("node", node.Name),
                 ("score", verb.Is("avoids") ? PcsElements.Negated(score) : score)));
         }
     }
 
+    /// <summary>Parses a rule, which replaces the node and score of the location. Returns the location.</summary>
     private XElement AddRule(XElement location)
     {
         var options = words.TakeAll(word => word.IsPair && !word.Name.Contains(' '));
         var rule = words.TakeRule(words.Keyword);
         foreach (var pair in options)
             if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);
-            // Early guides name an attribute as the score.
+            // Early guides give the name of a node attribute as the score.
             else if (pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] } && CibValue.Score(pair.Value) is null)
                 rule.SetAttributeValue("score-attribute", pair.Value);
             else pair.SetOn(pair.Name == "resource-discovery" ? location : rule);
@@ -87,10 +102,13 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
 
     private XElement Order(CibWord place)
     {
-        var (action, first, _) = (words.TakeAction(), Name(), words.Require("then"));
+        var firstAction = words.TakeAction();
+        var first = Name();
+        words.Require("then");
+        var thenAction = words.TakeAction();
+        var then = Name();
         return words.ParseOptions(place.Element(
-            "rsc_order", ("first-action", action), ("first", first), ("then-action", words.TakeAction()),
-            ("then", Name())));
+            "rsc_order", ("first-action", firstAction), ("first", first), ("then-action", thenAction), ("then", then)));
     }
 
     /// <summary>
@@ -99,7 +117,9 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// </summary>
     private XElement Colocation(CibWord place)
     {
-        var (role, name, _) = (words.TakeRole(), Name(), words.TakeKeyword("with"));
+        var role = words.TakeRole();
+        var name = Name();
+        words.TakeKeyword("with");
         var otherRole = words.TakeRole();
         var other = Name();
         var defaultValue = (role ?? otherRole) is null ? null : "Started";
@@ -108,10 +128,24 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
             ("with-rsc-role", otherRole ?? defaultValue), ("score", TakeScore())));
     }
 
-    private XElement Ticket(CibWord place) => words.ParseOptions(
-        place.Element("rsc_ticket", ("ticket", Name()), ("rsc-role", words.TakeRole()), ("rsc", Name())));
+    private XElement Ticket(CibWord place)
+    {
+        var ticket = Name();
+        var role = words.TakeRole();
+        var resource = Name();
+        return words.ParseOptions(
+            place.Element("rsc_ticket", ("ticket", ticket), ("rsc-role", role), ("rsc", resource)));
+    }
 
-    private void RemoveColocation(string one, string other) => draft.Section("constraints").Elements("rsc_colocation")
-        .Where(each => (each.Text("rsc"), each.Text("with-rsc")) is var sides
-            && (sides == (one, other) || sides == (other, one))).Remove();
+    /// <summary>Removes the colocations between two resources, in both directions.</summary>
+    private void RemoveColocation(string one, string other)
+    {
+        draft.Section("constraints").Elements("rsc_colocation").Where(LinksBoth).Remove();
+
+        bool LinksBoth(XElement colocation)
+        {
+            var sides = (colocation.Text("rsc"), colocation.Text("with-rsc"));
+            return sides == (one, other) || sides == (other, one);
+        }
+    }
 }

@@ -22,9 +22,11 @@ internal sealed class PcsDraft
 
     public XElement Section(string name) => _configuration.Part(name);
 
+    /// <summary>Records a remark for the user about the line of <paramref name="place"/>.</summary>
     public void Remark(CibWord place, ImportImpact impact, string what) =>
         _remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact });
 
+    /// <summary>Records a remark about something that the text leaves open and the importer has assumed.</summary>
     public void Assume(CibWord place, ImportImpact impact, string what) =>
         _remarks.Add(new ImportRemark(File: "", place.Line, what) { Impact = impact, IsAssumption = true });
 
@@ -32,6 +34,7 @@ internal sealed class PcsDraft
     public XElement? Find(string id) =>
         _defined.GetValueOrDefault(id) is { } found && found.Ancestors().Contains(_configuration) ? found : null;
 
+    /// <summary>Returns the element with this id. Throws if there is none of an acceptable kind.</summary>
     /// <param name="kinds">The element names that are acceptable.</param>
     public XElement Get(CibWord id, params string[] kinds)
     {
@@ -43,6 +46,7 @@ internal sealed class PcsDraft
         };
     }
 
+    /// <summary>Adds an element to its parent, registers it under its id, and returns it.</summary>
     /// <param name="stem">
     /// The basis of the generated id, if the element has none. As in pcs, a number is appended to make it unique.
     /// </param>
@@ -50,14 +54,16 @@ internal sealed class PcsDraft
     {
         if (element.Attribute("id")?.Value is not { } id)
         {
-            id = stem = string.Concat(stem.Where(each => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each)));
+            stem = string.Concat(stem.Where(each => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each)));
+            id = stem;
             for (var number = 1; Find(id) is not null; number++) id = $"{stem}-{number}";
             element.SetAttributeValue("id", id);
         }
         else if (Find(id) is { } first)
             throw CibWord.Of(element).Fault($"'{id}' is defined twice, first in line {CibWord.Of(first).Line}");
 
-        parent.Add(_defined[id] = element);
+        _defined[id] = element;
+        parent.Add(element);
         if (element.Name.LocalName == "rsc_location") LocationsOf(element.Text("rsc")).Add(element);
         return element;
     }
@@ -69,6 +75,7 @@ internal sealed class PcsDraft
     public List<XElement> LocationsOf(string resource) =>
         _locations.TryGetValue(resource, out var known) ? known : _locations[resource] = [];
 
+    /// <summary>Adds a constraint. If it has no id, one is built from its kind and its main attributes.</summary>
     public XElement AddConstraint(XElement constraint)
     {
         string[] parts = constraint.Name.LocalName switch
@@ -86,12 +93,17 @@ internal sealed class PcsDraft
     public XElement Node(CibWord name) => AssumedNodes.Node(_configuration, name);
 
     /// <summary>The set of properties or defaults that pcs changes if a command names none.</summary>
-    public XElement DefaultSet(string section, CibWord place) =>
-        Section(section).Elements().FirstOrDefault(each => each.Element("rule") is null) ?? (section == "crm_config"
-            ? Add(Section(section), place.Element("cluster_property_set"), "cib-bootstrap-options")
-            : Add(Section(section), place.Element("meta_attributes"), $"{section}-meta_attributes"));
+    public XElement DefaultSet(string section, CibWord place)
+    {
+        var parent = Section(section);
+        if (parent.Elements().FirstOrDefault(each => each.Element("rule") is null) is { } existing) return existing;
+        return section == "crm_config"
+            ? Add(parent, place.Element("cluster_property_set"), "cib-bootstrap-options")
+            : Add(parent, place.Element("meta_attributes"), $"{section}-meta_attributes");
+    }
 
-    /// <param name="corosync">The file that was given beside the text.</param>
+    /// <summary>Completes the draft with missing nodes and ids, and returns the result of the import.</summary>
+    /// <param name="corosync">The corosync.conf that the user supplied with the text, if any.</param>
     public CibText Finish(CorosyncFile? corosync)
     {
         var remotes = AssumedNodes.RemotesIn(_configuration);

@@ -26,11 +26,13 @@ internal static class PcsElements
         }
     }
 
+    /// <summary>Stores pairs in the owner's attribute set of this kind. No set is created for an empty list.</summary>
     public static void PutIn(this XElement owner, string kind, params List<CibWord> pairs)
     {
         if (pairs.Count > 0) owner.Part(kind).Put(pairs);
     }
 
+    /// <summary>Builds an <c>op</c> element. A missing interval gets a default, which is marked as a guess.</summary>
     public static XElement Operation(CibWord action, List<CibWord> pairs)
     {
         var operation = action.Element("op", ("name", action.Name));
@@ -44,6 +46,7 @@ internal static class PcsElements
         return operation;
     }
 
+    /// <summary>Builds a <c>fencing-level</c> element.</summary>
     /// <param name="kind">The kind of target: <c>regexp</c>, <c>attrib</c>, or any other word for a node name.</param>
     public static XElement Level(CibWord index, string kind, string target, IEnumerable<CibWord> devices)
     {
@@ -67,15 +70,20 @@ internal static class PcsElements
         var ids = resources.ToHashSet();
         var references = constraints.SelectMany(ClusterFiles.References).Where(each => ids.Contains(each.Value));
         foreach (var reference in references.ToList())
-            for (var gone = reference.Parent; gone is { Name.LocalName: not "constraints", Parent: { } outer };)
+        {
+            // Remove the element that has the reference, and then each ancestor that is left empty.
+            var element = reference.Parent;
+            while (element is { Name.LocalName: not "constraints", Parent: { } outer })
             {
-                gone.Remove();
-                gone = outer.HasElements ? null : outer;
+                element.Remove();
+                element = outer.HasElements ? null : outer;
             }
+        }
     }
 
     public static string Negated(string score) => score is ['-', .. var rest] ? rest : "-" + score.TrimStart('+');
 
+    /// <summary>Consumes a role and returns it capitalized. Returns null if the next word is not a role.</summary>
     public static string? TakeRole(this CibStatement words) =>
         words.TakeIf(word => CibValue.RoleOf(word.Text) is not null) is { Text: var role }
             ? char.ToUpperInvariant(role[0]) + role[1..].ToLowerInvariant()
@@ -84,7 +92,9 @@ internal static class PcsElements
     public static string TakeAction(this CibStatement words, string otherwise = "start") =>
         words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? otherwise;
 
-    /// <summary><c>set RESOURCE... [OPTION...] ... [setoptions OPTION...]</c>.</summary>
+    /// <summary>
+    /// Parses <c>set RESOURCE... [OPTION...] ... [setoptions OPTION...]</c> into the constraint, and returns it.
+    /// </summary>
     public static XElement ParseSets(this CibStatement words, XElement constraint)
     {
         while (words.TakeKeyword("set") is { } keyword)

@@ -27,6 +27,7 @@ internal sealed class PcsFlags
     /// <summary>The flags that have not been consumed yet.</summary>
     public List<CibWord> Rest { get; } = [];
 
+    /// <summary>Separates positional words from flags. Flags that do not affect the result are dropped.</summary>
     public static (List<CibWord> Words, PcsFlags Flags) Split(List<CibWord> all)
     {
         var words = new List<CibWord>();
@@ -35,10 +36,18 @@ internal sealed class PcsFlags
         {
             var word = all[i];
             if (word.Is("--")) return ([.. words, .. all.Skip(i + 1)], flags);
-            if (word.Is(WithValue) && i + 1 < all.Count) word = word.With($"{word.Text}={all[++i].Text}");
+            if (word.Is(WithValue) && i + 1 < all.Count)
+            {
+                i++;
+                word = word.With($"{word.Text}={all[i].Text}");
+            }
+
+            // A negative score begins with a dash too.
+            var isPositional = i == 0 || word.Text is not ['-', ..] || CibValue.Score(word.Text) is not null;
             // In pcs 0.9 these two flags take the pairs that follow, like the keywords of later versions.
-            if (word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..]) words.Add(word.From(2));
-            else if (i == 0 || word.Text is not ['-', ..] || CibValue.Score(word.Text) is not null) words.Add(word);
+            if (word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..])
+                words.Add(word.From("--".Length));
+            else if (isPositional) words.Add(word);
             else if (!Harmless.Contains(word.Name)) flags.Rest.Add(word);
         }
 
@@ -49,14 +58,18 @@ internal sealed class PcsFlags
     /// Removes a flag and returns its value, or the flag itself if it has no value. Returns null if the flag was not
     /// given.
     /// </summary>
-    public CibWord? Take(string name) =>
-        Rest.Find(each => each.Name == name) is { } flag && Rest.Remove(flag) ? flag.With(flag.Value) : null;
+    public CibWord? Take(string name)
+    {
+        if (Rest.Find(each => each.Name == name) is not { } flag) return null;
+        Rest.Remove(flag);
+        return flag.With(flag.Value);
+    }
 
     /// <summary>Removes the named flags, and returns them as name-value pairs without the leading dashes.</summary>
     public List<CibWord> TakePairs(params string[] names)
     {
         var taken = Rest.FindAll(each => names.Contains(each.Name));
         Rest.RemoveAll(taken.Contains);
-        return taken.ConvertAll(each => each.From(2));
+        return taken.ConvertAll(each => each.From("--".Length));
     }
 }

@@ -15,11 +15,13 @@ internal sealed partial class PcsLine
         Rest = whole.From(match.Length);
     }
 
+    /// <summary>The whole line, with its label. Its column is the line's indentation.</summary>
     public CibWord Whole { get; }
 
     /// <summary>The text before the colon. Empty if the line has no label.</summary>
     public string Label { get; }
 
+    /// <summary>The text after the label, or the whole line if it has no label.</summary>
     public CibWord Rest { get; }
 
     public List<PcsLine> Children { get; } = [];
@@ -27,11 +29,13 @@ internal sealed partial class PcsLine
     /// <summary>Whether a reader has consumed this line. Unread lines are reported.</summary>
     public bool IsRead { get; set; }
 
+    /// <summary>Builds the tree of lines from their indentation, and returns the headings of the sections.</summary>
     /// <param name="isHeading">Whether a line begins a section, however it is indented.</param>
     /// <param name="assume">Called where a wrapped line could be joined in two ways.</param>
     public static List<PcsLine> Parse(string text, Func<PcsLine, bool> isHeading, Action<CibWord, string> assume)
     {
         var sections = new List<PcsLine>();
+        // The most recent line and its ancestors, with the heading at the bottom.
         var open = new Stack<PcsLine>();
         foreach (var line in PcsWrapping.Join(text, assume).Select(each => new PcsLine(each)))
         {
@@ -60,7 +64,10 @@ internal sealed partial class PcsLine
         }
     }
 
-    /// <summary>Marks the children with those labels as read.</summary>
+    /// <summary>
+    /// Returns the unread children that have one of the labels, and marks them as read. The empty label selects lines
+    /// without a label.
+    /// </summary>
     public List<PcsLine> Consume(params string[] labels) => Consume(child => labels.Contains(child.Label));
 
     public List<PcsLine> Consume(Predicate<PcsLine> fits)
@@ -73,16 +80,21 @@ internal sealed partial class PcsLine
     /// <summary>
     /// Splits the text after the label into words. Notes such as <c>(score:50)</c> and <c>(id: x)</c> become pairs.
     /// </summary>
-    public CibStatement Words() => new(
-    [
-        Whole.With(Label),
-        .. from match in Word().Matches(Rest.Text)
-           let name = match.Groups["name"]
-           let value = match.Groups["value"].Value
-           where value is not ("expired" or "Options:")
-           select Rest.From(match.Index).With(name.Success ? $"{name}={value}"
-               : value == "non-symmetrical" ? "symmetrical=false" : value),
-    ]);
+    public CibStatement Words()
+    {
+        List<CibWord> words = [Whole.With(Label)];
+        foreach (Match match in Word().Matches(Rest.Text))
+        {
+            var name = match.Groups["name"];
+            var value = match.Groups["value"].Value;
+            if (value is "expired" or "Options:") continue;
+            var start = Rest.From(match.Index);
+            if (name.Success) words.Add(start.With($"{name}={value}"));
+            else words.Add(start.With(value == "non-symmetrical" ? "symmetrical=false" : value));
+        }
+
+        return new CibStatement(words);
+    }
 
     /// <summary>Reads <c>[NAME] PAIR... [(ID)]</c>.</summary>
     /// <param name="hasId">Whether a last word in parentheses is an id, and not the end of a value.</param>
@@ -105,25 +117,37 @@ internal sealed partial class PcsLine
     }
 
     /// <summary>Consumes the child lines that consist of pairs, and returns the pairs.</summary>
-    public List<CibWord> ConsumePairs() =>
-    [
-        .. Consume(child => child.Label == "" && Pair().IsMatch(child.Rest.Text))
-            .SelectMany(child => new PcsLine(child.Whole.With(PairId().Replace(child.Whole.Text, ""))).Values().Pairs
-                .Concat(child.ConsumePairs())),
-    ];
+    public List<CibWord> ConsumePairs()
+    {
+        var pairs = new List<CibWord>();
+        foreach (var line in Consume(child => child.Label == "" && Pair().IsMatch(child.Rest.Text)))
+        {
+            var withoutId = new PcsLine(line.Whole.With(PairId().Replace(line.Whole.Text, "")));
+            pairs.AddRange(withoutId.Values().Pairs);
+            pairs.AddRange(line.ConsumePairs());
+        }
+
+        return pairs;
+    }
 
     /// <summary>Consumes the child lines that are <c>name: value</c> or pairs, and returns them all as pairs.</summary>
-    public List<CibWord> ConsumeSettings() =>
-    [
-        .. Consume(child => child is { Label: not ("" or "Model"), Children: [], Rest.Text: not "" }
-                && !child.Label.Contains(' '))
-            .Select(child => child.Whole.With($"{child.Label}={child.Rest.Text}")),
-        .. ConsumePairs(),
-    ];
+    public List<CibWord> ConsumeSettings()
+    {
+        var settings = Consume(IsSetting).Select(child => child.Whole.With($"{child.Label}={child.Rest.Text}"));
+        return [.. settings, .. ConsumePairs()];
 
+        static bool IsSetting(PcsLine line) =>
+            line is { Label: not ("" or "Model"), Children: [], Rest.Text: not "" } && !line.Label.Contains(' ');
+    }
+
+    /// <summary>
+    /// Matches a label of up to three words and its colon. The captured label includes a kind of target such as
+    /// <c>(regexp)</c>, but no other note in parentheses.
+    /// </summary>
     [GeneratedRegex(@"^([\w./-]+(?: [A-Za-z]+){0,2}(?: \((?:regexp|attribute|node)\))?)(?: \([a-z ]+\))?:(?:\s+|$)")]
     private static partial Regex Labelled();
 
+    /// <summary>Matches a note <c>(NAME:VALUE)</c>, a quoted text, or a word, possibly in parentheses.</summary>
     [GeneratedRegex(
         """
         \((?!Options:)(?<name>[\w-]+):\s*(?<value>[^()]*)\) | '(?<value>[^']*)',? | "(?<value>[^"]*)"
@@ -132,6 +156,7 @@ internal sealed partial class PcsLine
         RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Word();
 
+    /// <summary>Matches <c>(ID)</c> or <c>(id: ID)</c> at the end of a line.</summary>
     [GeneratedRegex(@"(?:^|\s)\((?:id: ?)?([^\s()]+)\)$")]
     private static partial Regex LastId();
 

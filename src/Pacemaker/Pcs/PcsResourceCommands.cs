@@ -2,7 +2,9 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>The commands of <c>pcs resource</c> and <c>pcs stonith</c> that make and change resources.</summary>
+/// <summary>
+/// Applies the commands of <c>pcs resource</c> and <c>pcs stonith</c> that create and change resources to a draft.
+/// </summary>
 internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
     private const string Meta = "meta_attributes";
@@ -42,6 +44,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         {
             var first = words.TakeName("a resource");
             var second = TakeId();
+            // The syntax is 'master [ID] RESOURCE', but 'clone RESOURCE [ID]'.
             var (inner, id) = kind.Is("master") && second is not null ? (second, first) : (first, second);
             Clone(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
         }
@@ -50,14 +53,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         return true;
     }
 
+    /// <summary>Adds a primitive, in the group, clone or bundle that the command names. Returns it.</summary>
     public XElement Create(CibWord id, CibWord agent, bool isDevice)
     {
         var primitive = id.Element("primitive", ("id", id.Text));
         var clone = default(XElement);
         var bundle = default(XElement);
-        var prefix = agent.Text.Contains(':') ? ""
-            : isDevice ? "stonith:" : PacemakerOnlyAgents.Contains(agent.Text) ? "ocf:pacemaker:" : "";
-        CrmResources.SetAgent(primitive, agent.With(prefix + agent.Text));
+        CrmResources.SetAgent(primitive, agent.With(GetImpliedPrefix(agent.Text, isDevice) + agent.Text));
         primitive.PutIn("instance_attributes", words.TakePairs());
         var group = flags.Take("--group");
         while (words.TakeKeyword(Keywords) is { } keyword)
@@ -83,6 +85,14 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         return primitive;
     }
 
+    /// <summary>Returns the standard and provider that an agent's bare name implies, or an empty string.</summary>
+    private static string GetImpliedPrefix(string agent, bool isDevice)
+    {
+        if (agent.Contains(':')) return "";
+        if (isDevice) return "stonith:";
+        return PacemakerOnlyAgents.Contains(agent) ? "ocf:pacemaker:" : "";
+    }
+
     /// <summary>
     /// Adds a default monitor if the command has none, and records the assumption. pcs would ask the agent for the
     /// missing operations, but no agent is run here.
@@ -93,14 +103,16 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var lacksMonitor = operations.Elements().All(each => each.Text("name") != "monitor");
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
         if (!hasDefaults) return;
+        // The assumption is reported only for the first resource.
         if (draft.SkippedChecks.Count == 0)
             draft.Assume(
                 id, ImportImpact.Operation,
                 "pcs adds the operations that each agent advises. Here a missing monitor runs every 60s, and missing "
                 + "timeouts are the defaults; 'pcs cluster cib' has the real ones");
         draft.SkippedChecks.Add((id, ShortTimeout.Check.Kind));
-        if (lacksMonitor) draft.SkippedChecks.Add((id, UnwatchedRole.Check.Kind));
-        if (lacksMonitor) operations.Elements().Last().AddAnnotation(CibText.Guess);
+        if (!lacksMonitor) return;
+        draft.SkippedChecks.Add((id, UnwatchedRole.Check.Kind));
+        operations.Elements().Last().AddAnnotation(CibText.Guess);
     }
 
     private void Update(XElement resource)
@@ -112,6 +124,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             else
                 foreach (var next in TakeOperations())
                 {
+                    // The operation replaces the first existing one with the same name and role.
                     previous.Where(each => each.Parent is not null)
                         .Where(each => Has(each, "name", next.Text("name")) && Has(each, "role", next.Text("role")))
                         .Take(1).Remove();
@@ -140,11 +153,17 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         return monitors.Any() ? $"; its monitors are {string.Join(", ", monitors)}" : "";
     }
 
-    /// <summary>A role has an old name and a new one, and pcs takes either for the other.</summary>
-    private static bool Has(XElement operation, string name, string value) => operation.Text(name) == value
-        || (name is "interval" or "timeout" && CibValue.Time(value) is { } time
-            && time == CibValue.Time(operation.Text(name)))
-        || (name == "role" && CibValue.RoleOf(value) is { } role && role == CibValue.RoleOf(operation.Text(name)));
+    /// <summary>
+    /// Whether an attribute of the operation has this value. As in pcs, times are compared by their length, and a
+    /// role's old name equals its new one.
+    /// </summary>
+    private static bool Has(XElement operation, string name, string value)
+    {
+        var actual = operation.Text(name);
+        if (actual == value) return true;
+        if (name is "interval" or "timeout") return CibValue.Time(value) is { } time && time == CibValue.Time(actual);
+        return name == "role" && CibValue.RoleOf(value) is { } role && role == CibValue.RoleOf(actual);
+    }
 
     /// <summary>
     /// Sets or removes a meta attribute of the named resources. A removal applies to both a clone and its resource, and
@@ -171,6 +190,10 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         Move(resource, _ => { });
     }
 
+    /// <summary>
+    /// Removes a resource from its parent, and passes it to <paramref name="put"/>. A group or clone that is left empty
+    /// is deleted.
+    /// </summary>
     private void Move(XElement resource, Action<XElement> put)
     {
         if (resource.Parent is not { } outer) return;
@@ -190,18 +213,25 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var group = draft.Find(id.Text) is null
             ? draft.Add(Resources, id.Element("group", ("id", id.Text)))
             : draft.Get(id, "group");
-        if (before is null && after is not null) members.Reverse();
-        Action<XElement> put = before is not null ? before.AddBeforeSelf
-            : after is not null ? after.AddAfterSelf : group.Add;
+        Action<XElement> put = group.Add;
+        if (before is not null) put = before.AddBeforeSelf;
+        else if (after is not null)
+        {
+            // Each member is inserted directly after the neighbour, so the last one must be inserted first.
+            members.Reverse();
+            put = after.AddAfterSelf;
+        }
+
         foreach (var member in members) Move(member, put);
 
+        // Reads 'before ID' or 'after ID', as words or as a flag. Returns null if the command has neither form.
         XElement? Neighbour(string side)
         {
             var name = words.TakePhrase(side) ? words.TakeName("a resource") : flags.Take($"--{side}");
-            var found = name is null ? null : draft.Get(name, "primitive");
-            return found is null || (found.Parent?.Text("id") == id.Text && !members.Contains(found))
-                ? found
-                : throw id.Fault($"'{side}' must name another member of this group");
+            if (name is null) return null;
+            var found = draft.Get(name, "primitive");
+            var isOtherMember = found.Parent?.Text("id") == id.Text && !members.Contains(found);
+            return isOtherMember ? found : throw id.Fault($"'{side}' must name another member of this group");
         }
     }
 
@@ -227,7 +257,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         if (inner.Ancestors().Any(each => each.Name.LocalName is "clone" or "master" or "bundle"))
             throw words.Keyword.Fault($"'{inner.Text("id")}' is part of a clone or bundle already");
-        Move(inner, draft.Add(Resources, clone, $"{inner.Text("id")}-{clone.Name}").AddFirst);
+        draft.Add(Resources, clone, $"{inner.Text("id")}-{clone.Name}");
+        Move(inner, clone.AddFirst);
     }
 
     /// <summary>Clones an existing resource. As in pcs, its constraints move to the clone.</summary>
@@ -253,11 +284,15 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         draft.Add(Resources, bundle);
     }
 
-    private void Ban(string id, CibWord node) => draft.AddConstraint(node.Element(
-        "rsc_location", ("id", $"cli-ban-{id}-on-{node.Text}"), ("rsc", id), ("node", node.Text),
-        ("score", "-INFINITY"),
-        ("role", (flags.Take("--promoted") ?? flags.Take("--master")) is null ? "Started" : "Promoted")));
+    private void Ban(string id, CibWord node)
+    {
+        var promotedFlag = flags.Take("--promoted") ?? flags.Take("--master");
+        draft.AddConstraint(node.Element(
+            "rsc_location", ("id", $"cli-ban-{id}-on-{node.Text}"), ("rsc", id), ("node", node.Text),
+            ("score", "-INFINITY"), ("role", promotedFlag is null ? "Started" : "Promoted")));
+    }
 
+    /// <summary>Removes the resource's ban from a node, or from all nodes if none is given.</summary>
     private void Clear(string id, CibWord? node) => draft.Section("constraints").Elements()
         .Where(each => each.Text("id") == $"cli-ban-{id}-on-{node?.Text ?? each.Text("node")}").Remove();
 

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Rules in the syntax of pcs(8).</summary>
+/// <summary>Parses rules in the syntax of pcs(8) into CIB elements.</summary>
 internal static partial class PcsRules
 {
     private const int MaxDepth = 16;
@@ -12,11 +12,13 @@ internal static partial class PcsRules
     public static XElement TakeRule(this CibStatement command, CibWord keyword)
     {
         var given = command.TakeAll(_ => true);
-        var words = new CibStatement([keyword, .. given is [var whole] ? Split(whole) : given]);
+        var tokens = given is [var whole] ? Split(whole) : given;
+        var words = new CibStatement([keyword, .. tokens]);
         var found = Joined(words, depth: 0);
         if (words.Next is not null) throw words.Expected("'and' or 'or'");
         var rule = found.Name == "rule" ? found : keyword.Element("rule");
         if (rule != found) rule.Add(found);
+        // A joined rule is created with the score 0, but the score of the outermost rule is up to the caller.
         rule.SetAttributeValue("score", null);
         return rule;
     }
@@ -41,9 +43,10 @@ internal static partial class PcsRules
         var name = words.Take("a name").Text;
         if (first.Is("op")) return words.ParseOptions(first.Element("op_expression", ("name", name)), "interval");
         if (!first.Is("resource")) return first.Element("expression", ("operation", first.Text), ("attribute", name));
-        return name.Split(':', 3).Select(part => part == "" ? null : part).ToList() is [var kind, var by, var type]
-            ? first.Element("rsc_expression", ("class", kind), ("provider", by), ("type", type))
-            : throw first.Fault("write the agent as [STANDARD]:[PROVIDER]:[TYPE]");
+        var parts = name.Split(':', 3).Select(part => part == "" ? null : part).ToList();
+        if (parts is not [var standard, var provider, var type])
+            throw first.Fault("write the agent as [STANDARD]:[PROVIDER]:[TYPE]");
+        return first.Element("rsc_expression", ("class", standard), ("provider", provider), ("type", type));
     }
 
     /// <summary>
@@ -77,6 +80,7 @@ internal static partial class PcsRules
         return inner;
     }
 
+    /// <summary>Parses <c>gt DATE</c>, <c>lt DATE</c> or <c>in_range [DATE] [to DATE|duration ...]</c>.</summary>
     private static XElement Date(CibWord keyword, CibStatement words)
     {
         var operation = words.Require("gt", "lt", "in_range").Text;
@@ -98,6 +102,7 @@ internal static partial class PcsRules
     private static IEnumerable<CibWord> Split(CibWord whole) =>
         Token().Matches(whole.Text).Select(each => whole.With(each.Value.Trim('"', '\'')));
 
+    /// <summary>Matches a quoted text, a parenthesis, or a plain word.</summary>
     [GeneratedRegex(""" "[^"]*" | '[^']*' | [()] | [^\s()]+ """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Token();
 }

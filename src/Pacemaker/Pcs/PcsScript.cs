@@ -2,15 +2,17 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>A <see cref="ShellScript"/> with commands of pcs.</summary>
+/// <summary>Recognizes a shell script or guide with pcs commands, and converts it into a CIB.</summary>
 internal static partial class PcsScript
 {
+    /// <summary>Whether a line of the text has a pcs command that configures a cluster.</summary>
     /// <param name="orCommented">
     /// Whether lines that begin with '#' count too, because guides use it as their prompt.
     /// </param>
-    public static bool Recognizes(string text, bool orCommented) => Paste.Lines(text).Any(line =>
-        line.Contains("pcs", StringComparison.OrdinalIgnoreCase) && (orCommented || line.TrimStart() is not ['#', ..])
-        && HasCommand(line));
+    public static bool Recognizes(string text, bool orCommented) => Paste.Lines(text)
+        .Where(line => line.Contains("pcs", StringComparison.OrdinalIgnoreCase))
+        .Where(line => orCommented || line.TrimStart() is not ['#', ..])
+        .Any(HasCommand);
 
     public static bool HasCommand(string text) => Call().IsMatch(text);
 
@@ -25,6 +27,10 @@ internal static partial class PcsScript
         return draft.Finish(corosync);
     }
 
+    /// <summary>
+    /// Matches a call of pcs, by its name or through a variable such as <c>$PCS</c>, followed by up to four flags and
+    /// one of the common configuring commands.
+    /// </summary>
     [GeneratedRegex(
         @"(?<!\S)(sudo )?(\S*\bpcs|""?\$\{?(?i:pcs)\w*\}?""?)( +-\S+( +\S+)?){0,4} +"
         + @"(resource +(create|defaults)|stonith +create|property +set|cluster +setup"

@@ -2,7 +2,9 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>The commands of pcs for properties, defaults, attributes of nodes, levels, tags and alerts.</summary>
+/// <summary>
+/// Applies the pcs commands for properties, defaults, node attributes, fencing levels, tags and alerts to a draft.
+/// </summary>
 internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
     private const string Attributes = "instance_attributes";
@@ -26,14 +28,19 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         else if (Is("node", "unmaintenance")) SetOnNodes("maintenance=");
         else if (Is("alert", "create")) Alert(draft.Section("alerts"), "alert");
         else if (Is("alert", "recipient add")) Alert(draft.Get(words.TakeName("an alert"), "alert"), "recipient");
-        else if (Is("tag", "create"))
-            draft.Add(draft.Section("tags"), words.Begin("tag"))
-                .Add(words.TakeAll(_ => true).Select(each => each.Element("obj_ref", ("id", each.Text))));
+        else if (Is("tag", "create")) CreateTag();
         else return false;
 
         return true;
 
+        // Consumes the phrase if the command has one of the subjects and continues with that phrase.
         bool Is(string subjects, string phrase) => subjects.Split('|').Contains(subject) && words.TakePhrase(phrase);
+    }
+
+    private void CreateTag()
+    {
+        var tag = draft.Add(draft.Section("tags"), words.Begin("tag"));
+        tag.Add(words.TakeAll(_ => true).Select(each => each.Element("obj_ref", ("id", each.Text))));
     }
 
     private void Properties(List<CibWord> pairs)
@@ -45,9 +52,10 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     private void Defaults(string section)
     {
         var isNew = words.TakePhrase("set create");
-        var set = isNew ? words.ParseOptions(words.Keyword.Element("meta_attributes"))
-            : words.TakePhrase("set update") ? draft.Get(words.TakeName("a set"), "meta_attributes")
-            : draft.DefaultSet(section, words.Keyword);
+        XElement set;
+        if (isNew) set = words.ParseOptions(words.Keyword.Element("meta_attributes"));
+        else if (words.TakePhrase("set update")) set = draft.Get(words.TakeName("a set"), "meta_attributes");
+        else set = draft.DefaultSet(section, words.Keyword);
         words.TakeKeyword("update", "meta");
         set.Put(words.TakePairs());
         if (!isNew) return;
@@ -56,6 +64,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         draft.Add(draft.Section(section), set, $"{section}-meta_attributes");
     }
 
+    /// <summary>Adds a fencing level. <paramref name="target"/> is a node name, or a kind and a value.</summary>
     private void Level(CibWord index, string[] target)
     {
         CibWord[] devices = [words.TakeName("a fence device"), .. words.TakeAll(word => !word.IsPair)];

@@ -1,6 +1,6 @@
 namespace Ocf.Pacemaker;
 
-/// <summary>The commands of pcs that add nodes, or configure Corosync, SBD or Booth.</summary>
+/// <summary>Applies the pcs commands that add nodes, or configure Corosync, SBD or Booth, to a draft.</summary>
 internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
     private static readonly string[] Sections = ["transport", "link", "compression", "crypto", "totem", "quorum"];
@@ -28,10 +28,11 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
 
         return true;
 
+        // Consumes the phrase if the command has this subject and continues with that phrase.
         bool Is(string known, string phrase) => subject == known && words.TakePhrase(phrase);
     }
 
-    /// <param name="oldName">pcs 0.9 takes the name as an option.</param>
+    /// <param name="oldName">The cluster's name if it was given with <c>--name</c>, as in pcs 0.9.</param>
     private void SetUp(CibWord? oldName)
     {
         var name = oldName ?? words.TakeName("the name of the cluster");
@@ -45,7 +46,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         ParseSections();
     }
 
-    /// <summary><c>NAME addr=ADDRESS...</c>, or in pcs 0.9 <c>NAME,ADDRESS</c> for a second ring.</summary>
+    /// <summary>Parses <c>NAME addr=ADDRESS...</c>, or in pcs 0.9 <c>NAME,ADDRESS</c> for a second ring.</summary>
     private void ParseNodes()
     {
         while (words.TakeIf(word => !word.IsPair && !word.Is(Sections)) is { } node)
@@ -63,18 +64,24 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         {
             if (words.TakeKeyword("knet", "udp", "udpu") is { } kind)
                 _setup.Set("totem", kind.With($"transport={kind.Text}"));
-            var prefix = section.Is("crypto") ? "crypto_" : section.Is("compression") ? "knet_compression_" : "";
-            _setup.Set(
-                section.Is("quorum") ? "quorum" : section.Is("link") ? "interface" : "totem",
-                words.TakePairs().Select(pair => pair.With(prefix + pair.Text)));
+            var (corosyncSection, prefix) = section.Text switch
+            {
+                "quorum" => ("quorum", ""),
+                "link" => ("interface", ""),
+                "crypto" => ("totem", "crypto_"),
+                "compression" => ("totem", "knet_compression_"),
+                _ => ("totem", ""),
+            };
+            _setup.Set(corosyncSection, words.TakePairs().Select(pair => pair.With(prefix + pair.Text)));
         }
     }
 
     private void AddRemote(CibWord name)
     {
         var address = words.TakeIf(word => !word.IsPair && !word.Is("op", "meta")) ?? name;
-        new PcsResourceCommands(words, flags, draft).Create(name, name.With("remote"), isDevice: false)
-            .PutIn("instance_attributes", address.With($"server={address.Text}"));
+        var commands = new PcsResourceCommands(words, flags, draft);
+        var remote = commands.Create(name, name.With("remote"), isDevice: false);
+        remote.PutIn("instance_attributes", address.With($"server={address.Text}"));
     }
 
     private void Device()
@@ -97,11 +104,13 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
             _setup.Sbd.Add(pair, pair.Name == "watchdog" ? $"SBD_WATCHDOG_DEV={PathOf(pair)}" : pair.Text);
         draft.DefaultSet("crm_config", words.Keyword).Put(words.Keyword.With("have-watchdog=true"));
 
+        // The value is PATH or PATH@NODE.
         static string PathOf(CibWord pair) => pair.Value.Split('@')[0];
     }
 
     private void SetUpBooth()
     {
+        // Booth's keys are the singular of these keywords: site and arbitrator.
         while (words.TakeKeyword("sites", "arbitrators") is { } kind)
             foreach (var address in words.TakeAll(word => !word.Is("sites", "arbitrators")))
                 _setup.Booth.Add(address, $"{kind.Text[..^1]}={address.Text}");

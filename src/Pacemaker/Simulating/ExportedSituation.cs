@@ -10,6 +10,16 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads the <see cref="SituationAttributes"/> of a CIB that Ocf has written.</summary>
 internal static class ExportedSituation
 {
+    // The positions of the numbers in a group's attribute, as SituationAttributes.Write orders them.
+    private const int IsWantedField = 0;
+    private const int IsManagedField = 1;
+    private const int PreferredField = 2;
+    private const int BannedField = 3;
+    private const int LastTargetField = 4;
+    private const int IsLockedField = 5;
+    private const int LockedNodeField = 6;
+    private const int EnabledMembersField = 7;
+
     /// <summary>
     /// Whether the CIB has these attributes. False for a CIB from Pacemaker, or from a node with an earlier release of
     /// Ocf.
@@ -17,6 +27,7 @@ internal static class ExportedSituation
     public static bool HasAttributes(SchedulerInput input) =>
         !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == Cluster));
 
+    /// <summary>Rebuilds the coordinator's situation from the cluster options of the CIB.</summary>
     public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)
     {
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -36,25 +47,29 @@ internal static class ExportedSituation
             scores[i, node.Index] = score == None ? null : (int)score;
         }
 
-        // A group may have been created between the client's two requests.
-        var groups = configuration.Groups.Select(
-            group => Find(NameOf(group))
-                ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers]).ToList();
+        // A group has no attribute if it was created between the client's two requests. It then gets its defaults.
+        var groups = configuration.Groups
+            .Select(group => Find(NameOf(group))
+                ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers])
+            .ToList();
         return idle with
         {
             Detached = ReadDetached(configuration, NodesOf(idle, Find(Detached)?[0] ?? 0), Find),
-            IsWanted = groups.ConvertAll(each => each[0] != 0),
+            IsWanted = groups.ConvertAll(each => each[IsWantedField] != 0),
             EnabledMembers =
-                [.. configuration.Groups.Select(each => Math.Min(each.Members.Count, (int)groups[each.Index][7]))],
-            IsManaged = groups.ConvertAll(each => each[1] != 0),
-            Preferred = groups.ConvertAll(each => NodeOf(each[2])),
-            Banned = groups.ConvertAll(each => NodesOf(idle, each[3])),
-            LastTargets = groups.ConvertAll(each => NodeOf(each[4])),
+            [
+                .. configuration.Groups.Select(
+                    each => Math.Min(each.Members.Count, (int)groups[each.Index][EnabledMembersField])),
+            ],
+            IsManaged = groups.ConvertAll(each => each[IsManagedField] != 0),
+            Preferred = groups.ConvertAll(each => NodeOf(each[PreferredField])),
+            Banned = groups.ConvertAll(each => NodesOf(idle, each[BannedField])),
+            LastTargets = groups.ConvertAll(each => NodeOf(each[LastTargetField])),
             Locks =
             [
                 .. from each in groups.Index()
-                   where each.Item[5] != 0
-                   select new PlacementLock(each.Index, NodeOf(each.Item[6])),
+                   where each.Item[IsLockedField] != 0
+                   select new PlacementLock(each.Index, NodeOf(each.Item[LockedNodeField])),
             ],
             Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => Facts(FactsOf(node))),
             PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,

@@ -18,7 +18,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private readonly int[] _related = SchedulerModel.Of(initial.Configuration).Related;
     private readonly List<ListedStep> _steps = [];
 
-    // For each set of related resources, indexed by its first one: the steps that the set's next steps must wait for.
+    // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
     private readonly int[][] _last = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
     private IReadOnlyList<PlacementScore>? _scores;
     private NodeSet _knownGone = initial.KnownOff;
@@ -98,24 +98,27 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
                 after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => Share(each, other))));
             foreach (var old in before)
             {
-                var next = after.Find(each => Share(each, old))
-                    ?? (arrivals.Count > 0 ? arrivals.Dequeue() : old with { Role = Role.Stopped, Nodes = [] });
+                var next = after.Find(each => Share(each, old));
+                next ??= arrivals.Count > 0 ? arrivals.Dequeue() : old with { Role = Role.Stopped, Nodes = [] };
+                var hasFailed = old.Nodes.Intersect(failed).Any();
+                var nodes = old.Nodes.Concat(next.Nodes);
                 yield return new InstanceChange(
-                    old, next, old.Nodes.Intersect(failed).Any(),
-                    [.. steps[resource.Id].Where(step => old.Nodes.Concat(next.Nodes).Contains(step.Node))]);
+                    old, next, hasFailed, [.. steps[resource.Id].Where(step => nodes.Contains(step.Node))]);
             }
         }
 
         static bool Share(PlacedResource one, PlacedResource other) => one.Nodes.Intersect(other.Nodes).Any();
     }
 
+    /// <summary>Returns the placement of each instance of a resource in the situation <paramref name="end"/>.</summary>
     private IEnumerable<PlacedResource> Places(Resource resource, Situation end)
     {
         // The resources of a lost node may still be running until the node is fenced.
         var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - end.KnownOff : NodeSet.Empty;
         var before = initial.Table.RunningOn(resource.Index);
-        var active = (end.Members - end.Table.In(resource.Index, ResourceState.Stopped))
-            | (before & (unfenced - end.Members));
+        var activeMembers = end.Members - end.Table.In(resource.Index, ResourceState.Stopped);
+        var activeLostNodes = before & (unfenced - end.Members);
+        var active = activeMembers | activeLostNodes;
         if (resource.CloneOptions is not { } clone) return [Placed(resource.Id, cloneId: null, active)];
         // An instance that stays keeps its number.
         var places = before.Select(node => NodeSet.Of(node) & active).ToList();
@@ -127,9 +130,10 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         PlacedResource Placed(string name, string? cloneId, NodeSet nodes)
         {
             var table = end.Members.Overlaps(nodes) ? end.Table : initial.Table;
-            var role = nodes.IsEmpty ? Role.Stopped
-                : table.In(resource.Index, ResourceState.Promoted).Overlaps(nodes) ? Role.Promoted
-                : resource.IsPromotable ? Role.Unpromoted : Role.Started;
+            Role role;
+            if (nodes.IsEmpty) role = Role.Stopped;
+            else if (table.In(resource.Index, ResourceState.Promoted).Overlaps(nodes)) role = Role.Promoted;
+            else role = resource.IsPromotable ? Role.Unpromoted : Role.Started;
             return new PlacedResource(name, resource.Id, cloneId, role, nodes.Select(_configuration.NameOf));
         }
     }
@@ -140,12 +144,14 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             AddTogether(nodes.Select(node => new PlannedAction(resource, node, AgentAction.Notify)), _ => reason);
     }
 
+    /// <summary>Records actions that run in parallel, after the previous steps of their related resources.</summary>
     private void AddTogether(IEnumerable<PlannedAction> actions, Func<PlannedAction, string> reason)
     {
         foreach (var related in actions.GroupBy(action => _related[action.Resource]))
             _last[related.Key] = [.. related.Select(action => Add(action, reason(action), _last[related.Key]))];
     }
 
+    /// <summary>Records an action, and the monitor that follows a start. Returns the action's step index.</summary>
     private int Add(PlannedAction action, string reason, int[] after)
     {
         var resource = _configuration.Resources[action.Resource];

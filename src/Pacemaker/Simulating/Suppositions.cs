@@ -44,11 +44,17 @@ internal static class Suppositions
         var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         var role = isPromoted ? ResourceState.Promoted : ResourceState.Started;
-        if (isFound && (!status.State.IsRunning() || status.State == role || MonitorResults.AcceptsAnyRole(resource)))
-            return status with { State = role };
-        if (!isFound && AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
-        status =
-            status with { Reason = isFound ? MonitorResults.WrongRole(role) : AgentVerdict.Describe(action, reply) };
+        if (isFound)
+        {
+            var isRoleAcceptable =
+                !status.State.IsRunning() || status.State == role || MonitorResults.AcceptsAnyRole(resource);
+            if (isRoleAcceptable) return status with { State = role };
+        }
+        else if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
+
+        var reason = isFound ? MonitorResults.WrongRole(role) : AgentVerdict.Describe(action, reply);
+        status = status with { Reason = reason };
+        // A monitor of a resource that is not known to run is a probe, and does not raise the fail count.
         if (action == AgentAction.Monitor && !status.State.IsRunning())
         {
             ban = AgentVerdict.BanForProbe(reply);
@@ -72,6 +78,7 @@ internal static class Suppositions
             Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
         };
 
+        // Returns the status in the new state, with the stronger of its earlier ban and the new one.
         ResourceStatus Banned(ResourceState next) => status with
         {
             State = next, Ban = ban > status.Ban ? ban : status.Ban,

@@ -17,16 +17,15 @@ internal static class AssumedNodes
     public static XElement Node(XElement configuration, CibWord name)
     {
         var nodes = configuration.Part("nodes");
-        if (nodes.Elements().FirstOrDefault(each => each.Text("uname") == name.Text) is not { } node)
-            nodes.Add(node = name.Element("node", ("id", name.Text), ("uname", name.Text)));
+        if (nodes.Elements().FirstOrDefault(each => each.Text("uname") == name.Text) is { } existing) return existing;
+        var node = name.Element("node", ("id", name.Text), ("uname", name.Text));
+        nodes.Add(node);
         return node;
     }
 
+    /// <summary>Returns the names of the remote and guest nodes. The set may also contain the empty string.</summary>
     public static HashSet<string> RemotesIn(XElement configuration) =>
-    [
-        .. configuration.Part("resources").Descendants().Select(each => each.Text("type") == "remote" ? each.Text("id")
-            : each.Text("name") == "remote-node" ? each.Text("value") : ""),
-    ];
+        [.. configuration.Part("resources").Descendants().Select(GetRemoteNodeName)];
 
     /// <summary>
     /// Adds the nodes of <c>corosync.conf</c>. Without those, adds the nodes that the text mentions, and invents more
@@ -36,21 +35,14 @@ internal static class AssumedNodes
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
         var start = CibWord.Of(configuration);
+        // This sequence is lazy, so it includes the nodes that are added below.
         var nodes = configuration.Part("nodes").Elements();
         var listed = corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
-        var named =
-            from element in configuration.Descendants()
-            let hosts = element.Text("name") is "pcmk_host_list" or "pcmk_host_map"
-                || element.Text("attribute") == "#uname"
-                    ? element.Text("value")
-                    : element.Text("node") + element.Text("target")
-            from host in hosts.Split(element.Text("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','])
-            select host.Split(':', '=')[0];
-        foreach (var name in (listed is [_, ..] ? listed : named).Except([.. RemotesIn(configuration), ""]).ToList())
+        IEnumerable<string> names = listed is [_, ..] ? listed : configuration.Descendants().SelectMany(GetHostNames);
+        foreach (var name in names.Except([.. RemotesIn(configuration), ""]).ToList())
             Node(configuration, start.With(name));
         if (listed is [_, ..]) return [];
-        var limits = configuration.Descendants("nvpair").Where(each => each.Text("name") == "clone-max"
-            && each.Parent?.Elements().Any(IsUnique) != true && CountOf(each) is > 0 and <= MaxAssumed).ToList();
+        var limits = configuration.Descendants("nvpair").Where(ImpliesNodeCount).ToList();
         var least = limits.Select(CountOf).Append(2).Max();
         for (var number = 1; nodes.Count() < least; number++) Node(configuration, start.With($"node{number}"));
         var what = $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.Text("uname")))} are "
@@ -66,6 +58,30 @@ internal static class AssumedNodes
                },
         ];
     }
+
+    /// <summary>Returns the remote or guest node that an element defines, or an empty string.</summary>
+    private static string GetRemoteNodeName(XElement element)
+    {
+        if (element.Text("type") == "remote") return element.Text("id");
+        return element.Text("name") == "remote-node" ? element.Text("value") : "";
+    }
+
+    /// <summary>Returns the hosts that a fence device's parameter, a rule, a location or a level names.</summary>
+    private static IEnumerable<string> GetHostNames(XElement element)
+    {
+        var hasHostsInValue = element.Text("name") is "pcmk_host_list" or "pcmk_host_map"
+            || element.Text("attribute") == "#uname";
+        var hosts = hasHostsInValue ? element.Text("value") : element.Text("node") + element.Text("target");
+        // An entry of a host map is HOST:PORTS or HOST=PORTS, and its commas separate the ports.
+        char[] separators = element.Text("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','];
+        return hosts.Split(separators).Select(host => host.Split(':', '=')[0]);
+    }
+
+    /// <summary>Whether the pair is a small <c>clone-max</c> of a clone that needs a node for each instance.</summary>
+    private static bool ImpliesNodeCount(XElement pair) =>
+        pair.Text("name") == "clone-max"
+        && pair.Parent?.Elements().Any(IsUnique) != true
+        && CountOf(pair) is > 0 and <= MaxAssumed;
 
     private static int CountOf(XElement pair) => CibValue.Count(pair.Text("value")) ?? 0;
 

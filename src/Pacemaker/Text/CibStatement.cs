@@ -11,13 +11,16 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
 
     public CibWord Keyword => words[0];
 
+    /// <summary>The next word, which is not consumed yet. Null at the end of the statement.</summary>
     public CibWord? Next => _next < words.Count ? words[_next] : null;
 
     /// <summary>Returns the statement without its keyword, or this statement if it has only the keyword.</summary>
     public CibStatement Rest() => words.Count > 1 ? new([.. words.Skip(1)]) : this;
 
+    /// <summary>Consumes and returns the next word if it matches. Otherwise returns null.</summary>
     public CibWord? TakeIf(Func<CibWord, bool> fits) => Next is { } word && fits(word) ? words[_next++] : null;
 
+    /// <summary>Consumes words as long as they match.</summary>
     public List<CibWord> TakeAll(Func<CibWord, bool> fits)
     {
         var taken = new List<CibWord>();
@@ -44,8 +47,10 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
 
     public CibWord? TakeLabel() => TakeIf(word => word.IsLabel);
 
+    /// <summary>Consumes any word. At the end it throws a fault that asks for <paramref name="what"/>.</summary>
     public CibWord Take(string what) => TakeIf(_ => true) ?? throw Expected(what);
 
+    /// <summary>Consumes a word that is not a pair, a label or empty. Throws if there is none.</summary>
     public CibWord TakeName(string what) =>
         TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(what);
 
@@ -67,6 +72,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
         if (Next is not null) throw Expected($"the end of this {Keyword.Text}");
     }
 
+    /// <summary>Creates the fault for a syntax error at the next word, or at the end of the statement.</summary>
     public CibFault Expected(string what) => Next is { } word
         ? word.Fault($"expected {what}, not {word.Shown}")
         : words[^1].Fault($"expected {what} after {words[^1].Shown}");

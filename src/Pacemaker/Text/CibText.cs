@@ -68,10 +68,11 @@ internal sealed class CibText
         Paste.CheckCharacters(Paste.Lines(text));
     }
 
+    /// <summary>Returns the source word of an XML line, or null if there is no such line.</summary>
     /// <param name="line">A line number of the XML, from 1.</param>
     public CibWord? WordAt(int line) => _places.ElementAtOrDefault(line - 1);
 
-    /// <inheritdoc cref="WordAt"/>
+    /// <summary>Whether the element on this XML line, counted from 1, has the <see cref="Guess"/> annotation.</summary>
     public bool IsGuess(int line) => _guessed.Contains(line);
 
     /// <summary>

@@ -3,10 +3,12 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>A word of crmsh or pcs without its quotes, and its place.</summary>
+/// <summary>A word of crmsh or pcs text without its quotes, and its position in that text for error messages.</summary>
 /// <param name="Unquoted">The number of characters before its first quote.</param>
 internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
 {
+    private const int MaxShownLength = 60;
+
     /// <summary>Whether it is NAME=VALUE. A plain name may be in quotes too.</summary>
     public bool IsPair => Text.IndexOf('=') is > 0 and var sign
         && (sign < Unquoted || Text[..sign].All(each => char.IsLetterOrDigit(each) || "-_.#".Contains(each)));
@@ -14,26 +16,44 @@ internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
     /// <summary>Whether it ends in a colon, as scores and some ids do.</summary>
     public bool IsLabel => !IsPair && Text is [_, .., ':'];
 
-    public string Name => IsPair ? Text[..Text.IndexOf('=')] : IsLabel ? Text[..^1] : Text;
+    /// <summary>The name of a pair, a label without its colon, or else the whole text.</summary>
+    public string Name
+    {
+        get
+        {
+            if (IsPair) return Text[..Text.IndexOf('=')];
+            return IsLabel ? Text[..^1] : Text;
+        }
+    }
 
+    /// <summary>The text after the first '=', or the whole text if it has none.</summary>
     public string Value => Text[(Text.IndexOf('=') + 1)..];
 
     /// <summary>The word as shown in a message: shortened, and without its value, which may be a password.</summary>
-    public string Shown => Name.Length > 60 ? $"'{Name[..57]}...'" : IsPair ? $"'{Name}=...'" : $"'{Text}'";
+    public string Shown
+    {
+        get
+        {
+            if (Name.Length > MaxShownLength) return $"'{Name[..(MaxShownLength - "...".Length)]}...'";
+            return IsPair ? $"'{Name}=...'" : $"'{Text}'";
+        }
+    }
 
     /// <summary>Returns the word from which an element, or else its nearest ancestor, was created.</summary>
     public static CibWord Of(XElement element) =>
         element.AncestorsAndSelf().Select(each => each.Annotation<CibWord>()).FirstOrDefault(word => word is not null)
         ?? new CibWord(Text: "", Line: 1, Column: 1, Unquoted: 0);
 
-    /// <summary>Another text at the same place.</summary>
+    /// <summary>Returns an unquoted word with another text at the same position.</summary>
     public CibWord With(string text) => new(text, Line, Column, int.MaxValue);
 
+    /// <summary>Returns the part of this word from an offset on, as an unquoted word.</summary>
     public CibWord From(int start) => new(Text[start..], Line, Column + start, int.MaxValue);
 
+    /// <summary>Whether it is one of the keywords. A quoted word is never a keyword.</summary>
     public bool Is(params ReadOnlySpan<string> keywords) => Unquoted >= Text.Length && keywords.Contains(Text);
 
-    /// <summary>An element that remembers this place. Attributes without a value are left out.</summary>
+    /// <summary>Creates an element with this word as its source. Attributes whose value is null are left out.</summary>
     public XElement Element(string name, params ReadOnlySpan<(string Name, string? Value)> attributes)
     {
         var element = new XElement(name);
@@ -42,7 +62,7 @@ internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
         return element;
     }
 
-    /// <summary>Makes this pair an XML attribute.</summary>
+    /// <summary>Sets this pair as an XML attribute. Throws if the name is invalid or has a different value.</summary>
     public void SetOn(XElement element)
     {
         var name = Name.TrimStart('$');

@@ -8,10 +8,14 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static partial class Paste
 {
-    /// <summary>Such as <c>[root@ash ~]#</c>, <c>root@ash:/etc$</c>, <c>ash:~ #</c> or <c>ash#</c>.</summary>
+    /// <summary>
+    /// The pattern of a shell prompt, such as <c>[root@ash ~]#</c>, <c>root@ash:/etc$</c>, <c>ash:~ #</c> or
+    /// <c>ash#</c>.
+    /// </summary>
     public const string Prompt =
         @"((\[[^\]\n]{1,200}\] ?|[\w.@-]+:[~/]\S* ?|[\w.-]+@[\w.-]+ \S+ ?)[#$>%]|[\w.@-]+[#$]|root #|\$)";
 
+    /// <summary>Splits the text into lines, without terminal escape sequences and byte order marks.</summary>
     public static string[] Lines(string text) =>
         Colour().Replace(text, "").Split(["\r\n", "\n", "\r"], StringSplitOptions.None);
 
@@ -29,10 +33,11 @@ internal static partial class Paste
         if (StartOfXml(text) is not { } start) return text;
         var xml = text[start..EndOfXml(text, start)];
         if (start == 0) return xml;
-        // A declaration is legal only at the very beginning.
+        // Whitespace replaces the text before the XML, so that positions stay the same. The XML declaration is then
+        // removed, because it is legal only at the very beginning.
         var before = Lines(text[..start]);
-        return new string('\n', before.Length - 1) + new string(' ', before[^1].Length)
-            + Declaration().Replace(xml, "");
+        var padding = new string('\n', before.Length - 1) + new string(' ', before[^1].Length);
+        return padding + Declaration().Replace(xml, "");
     }
 
     /// <exception cref="CibFault">XML cannot hold one of the characters.</exception>
@@ -45,10 +50,13 @@ internal static partial class Paste
                     throw new CibFault(index + 1, at + 1, "this is a control character; remove it");
     }
 
+    /// <summary>Whether it is a curly quote, a double prime or an en dash, which web pages substitute.</summary>
     public static bool IsTypographic(char sign) =>
         sign is '\u201C' or '\u201D' or '\u2018' or '\u2019' or '\u2033' or '\u2013';
 
-    /// <summary>Returns null unless the first line that is no prompt or comment begins with a tag.</summary>
+    /// <summary>
+    /// Returns the index of the first tag. Returns null if anything but prompts and comments precedes it.
+    /// </summary>
     private static int? StartOfXml(string text)
     {
         for (var start = 0; start < text.Length;)
@@ -63,7 +71,10 @@ internal static partial class Paste
         return null;
     }
 
-    /// <summary>Finds the end of the last tag, if only prompts and comments follow, even in its line.</summary>
+    /// <summary>
+    /// Returns the index after the last tag if prompts or comments, and nothing else, follow it. They may begin on the
+    /// line of that tag. Otherwise returns the length of the text.
+    /// </summary>
     private static int EndOfXml(string text, int start)
     {
         var end = text.Length;

@@ -5,10 +5,13 @@ namespace Ocf.Pacemaker;
 /// <summary>Splits a shell script into commands. Their words keep their quotes, and redirections are dropped.</summary>
 internal static partial class ShellLexer
 {
-    /// <summary>A command substitution, with one level of parentheses inside.</summary>
+    /// <summary>The pattern of a command substitution, with one level of parentheses inside.</summary>
     public const string Substitution = @"\$\((?>[^()]+|\([^()]*\))*\)|`[^`]*`";
 
-    /// <summary>Such as <c>&lt;node name&gt;</c> in a guide. A shell would take it for two redirections.</summary>
+    /// <summary>
+    /// The pattern of a placeholder in a guide, such as <c>&lt;node name&gt;</c>. A shell would read it as two
+    /// redirections.
+    /// </summary>
     public const string Placeholder = @"<\w[\w\x20.-]*(?<!\x20\d?)>";
 
     /// <summary>
@@ -52,8 +55,7 @@ internal static partial class ShellLexer
             else if (match.Groups["end"].Success)
             {
                 if (current.Words.Count > 0) commands.Add(current);
-                // The patterns of a 'case' close parentheses that were never opened.
-                depth = word.Text == "(" ? depth + 1 : word.Text == ")" ? Math.Max(0, depth - 1) : depth;
+                depth = GetDepthAfter(word.Text, depth);
                 if (depth < arithmeticAt)
                     arithmeticAt = word.Text == "(" && text.AsSpan(at) is ['(', '(', ..] ? depth : int.MaxValue;
                 if (current.Words.Count > 0 || word.Text != "\n")
@@ -61,8 +63,8 @@ internal static partial class ShellLexer
                 if (word.Text == "\n" && document?.Match(text, end) is { } last)
                 {
                     // Attach the here-document to its command as a word, so that any pcs commands in it get reported.
-                    (documentReader.Words.Count > 0 ? documentReader : commands.LastOrDefault())?.Words.Add(
-                        word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue });
+                    var owner = documentReader.Words.Count > 0 ? documentReader : commands.LastOrDefault();
+                    owner?.Words.Add(word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue });
                     end = last.Index + last.Length;
                     document = null;
                 }
@@ -93,12 +95,26 @@ internal static partial class ShellLexer
         return last < 0 ? lines.Length - 1 : last;
     }
 
+    /// <summary>Returns the number of open parentheses after an operator.</summary>
+    private static int GetDepthAfter(string token, int depth) => token switch
+    {
+        "(" => depth + 1,
+        // The patterns of a 'case' close parentheses that were never opened.
+        ")" => Math.Max(0, depth - 1),
+        _ => depth,
+    };
+
+    /// <summary>Returns a pattern for the line that ends a here-document, or else the end of the text.</summary>
     private static Regex EndOf(CibWord delimiter) =>
         new($@"(?m)^[ \t]*{Regex.Escape(delimiter.Text.Trim('"', '\'', '\\'))}[ \t]*$|\z");
 
     [GeneratedRegex("""(?<!<)<<-?\s*['"\\]?(?<delimiter>[A-Za-z_]\w*)['"]?\s*($|[|>;&])""")]
     private static partial Regex DocumentStart();
 
+    /// <summary>
+    /// Matches one token: something to skip (blanks, a line continuation or a comment), a redirection, an operator that
+    /// ends a command, or a word with its quotes and substitutions.
+    /// </summary>
     [GeneratedRegex(
         $$"""
         \G(?: [^\S\n]+ | \\\n | \#.*

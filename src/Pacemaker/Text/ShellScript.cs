@@ -18,6 +18,7 @@ internal sealed partial class ShellScript(
     private const int MaxCommands = 100_000;
     private const int MaxLoops = 8;
 
+    /// <summary>Commands that are skipped without a remark, unless their arguments contain a tool's command.</summary>
     private static readonly string[] Silent =
     [
         "set", "echo", "printf", "sleep", "cd", "true", ":", "[", "[[", "test", "grep", "rm", "cp", "exit", "return",
@@ -29,8 +30,12 @@ internal sealed partial class ShellScript(
 
     private readonly ShellVariables _variables = new();
     private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
+
+    // Variables whose assignment may or may not have run. A call of one of the script's functions makes them unknown.
     private readonly HashSet<string> _setInBlocks = new(StringComparer.Ordinal);
     private readonly HashSet<string> _functions = new(StringComparer.Ordinal);
+
+    // Assignments directly after a tool's command. If never used, they were probably meant as its arguments.
     private readonly List<CibWord> _assignedAfterTool = [];
     private int _count;
     private int _openBlocks;
@@ -50,9 +55,8 @@ internal sealed partial class ShellScript(
     public void Read(string text, bool isGuide)
     {
         _functions.UnionWith(Function().Matches(text).Select(each => each.Groups["name"].Value));
-        Read(
-            ShellLexer.Read(WithoutOutput(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal))),
-            loops: 0);
+        var script = WithoutOutput(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal));
+        Read(ShellLexer.Read(script), loops: 0);
         foreach (var word in _assignedAfterTool.Where(each => !_variables.Used.Contains(each.Name)))
             remark(word, Placement, $"{word.Shown} is left out: the line before may lack a backslash");
     }
@@ -66,6 +70,7 @@ internal sealed partial class ShellScript(
         var lines = Array.ConvertAll(Paste.Lines(text), line => line.TrimEnd());
         var isCopy = isGuide || lines.Any(line => PromptOf(line) > 0 || line is ['`', '`', '`', ..]);
         var continues = false;
+        // One remark covers a whole run of skipped lines, unless a later line looks like a tool's command.
         var isReported = false;
         for (var i = 0; isCopy && i < lines.Length; i++)
         {
@@ -87,6 +92,7 @@ internal sealed partial class ShellScript(
 
         return string.Join('\n', lines);
 
+        // Returns the length of the line's prompt, or zero if it has none.
         int PromptOf(string line) => isGuide && line.TrimStart() is ['#', .. var rest] && Command().IsMatch(rest)
             ? line.Length - rest.Length
             : Prompt().Match(line).Length;
@@ -107,8 +113,10 @@ internal sealed partial class ShellScript(
         for (var i = 0; i < commands.Count; i++)
         {
             var words = WithoutKeywords(commands[i], ref _openBlocks);
-            if (++_count > MaxCommands)
+            _count++;
+            if (_count > MaxCommands)
                 throw commands[i].Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
+            // A command is certain to run if it is outside all blocks, and the command before it cannot prevent it.
             var isCertain = _openBlocks == 0 && commands[i].Joint != "||"
                 && (commands[i].Joint != "&&" || _followsChange);
             // A subshell's assignments do not outlive it, and (( )) assigns by arithmetic, so neither gives a known
@@ -124,9 +132,13 @@ internal sealed partial class ShellScript(
         }
     }
 
-    private bool IsPipedIntoTool(List<CibWord> words, ShellCommand? next) =>
-        words is [{ Text: "cat" }, _] or [{ Text: "cat" }, { Text: "-" }, _] && ShellLexer.IsDocument(words[^1])
-        && next is { Joint: "|" } && WithoutSudo(next.Words) is [var program, ..] && IsTool(program);
+    /// <summary>Whether the words are a <c>cat</c> of a here-document that is piped into one of the tools.</summary>
+    private bool IsPipedIntoTool(List<CibWord> words, ShellCommand? next)
+    {
+        var isPlainCat = words is [{ Text: "cat" }, _] or [{ Text: "cat" }, { Text: "-" }, _];
+        if (!isPlainCat || !ShellLexer.IsDocument(words[^1])) return false;
+        return next is { Joint: "|" } && WithoutSudo(next.Words) is [var program, ..] && IsTool(program);
+    }
 
     private bool IsTool(CibWord program) => tools.Contains(program.Text.Split('/')[^1]);
 
@@ -138,10 +150,10 @@ internal sealed partial class ShellScript(
     {
         foreach (var (index, word) in command.Words.Index())
         {
+            var isFunctionName = index == 1 && command.Words[0].Is("function");
             if (word.Is("if", "while", "until", "{", "for", "case")) open++;
             else if (word.Is("fi", "done", "esac", "}")) open = Math.Max(0, open - 1);
-            else if (!word.Is("then", "else", "elif", "do", "!", "time", "function")
-                && !(index == 1 && command.Words[0].Is("function")))
+            else if (!isFunctionName && !word.Is("then", "else", "elif", "do", "!", "time", "function"))
                 return command.Words[index..];
             if (word.Is("for", "case")) return command.Words[index..];
         }
@@ -156,14 +168,24 @@ internal sealed partial class ShellScript(
     private int Loop(List<CibWord> head, List<ShellCommand> commands, int at, int loops)
     {
         var unknown = new List<CibWord>();
-        var end = at;
         if (head is not [_, var name, { Text: "in" }, .. var list]) return at;
-        var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(Counted).ToList();
+        var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(ExpandRange).ToList();
         _variables.Set(name.Text, null);
+        // Ranges in braces have just been expanded. Any other braces are still in the values, like file name patterns.
         unknown.RemoveAll(each => each.Text[0] == '{');
-        if (unknown.Count > 0 || loops == MaxLoops || values.Exists(it => it.AsSpan().ContainsAny("*?{"))) return at;
-        for (var open = 1; open > 0; WithoutKeywords(commands[end], ref open))
-            if (++end == commands.Count) throw head[0].Fault("this loop has no 'done'");
+        var hasPattern = values.Exists(each => each.AsSpan().ContainsAny("*?{"));
+        if (unknown.Count > 0 || loops == MaxLoops || hasPattern) return at;
+
+        // Find the matching 'done'.
+        var end = at;
+        var open = 1;
+        while (open > 0)
+        {
+            end++;
+            if (end == commands.Count) throw head[0].Fault("this loop has no 'done'");
+            WithoutKeywords(commands[end], ref open);
+        }
+
         _openBlocks--;
         foreach (var value in values)
         {
@@ -172,22 +194,33 @@ internal sealed partial class ShellScript(
         }
 
         return end;
-
-        static IEnumerable<string> Counted(CibWord word) =>
-            Range().Match(word.Text) is { Success: true, Groups: var parts }
-            && (CibValue.Count(parts[2].Value), CibValue.Count(parts[3].Value)) is ({ } first, { } last)
-            && first <= last
-                ? Enumerable.Range(first, last - first + 1).Select(number => $"{parts[1]}{number}")
-                : [word.Text];
     }
 
+    /// <summary>Expands a word such as <c>node{1..3}</c>. Any other word is returned unchanged.</summary>
+    private static IEnumerable<string> ExpandRange(CibWord word)
+    {
+        var match = Range().Match(word.Text);
+        if (!match.Success) return [word.Text];
+        var parts = match.Groups;
+        if (CibValue.Count(parts[2].Value) is { } first && CibValue.Count(parts[3].Value) is { } last && first <= last)
+            return Enumerable.Range(first, last - first + 1).Select(number => $"{parts[1]}{number}");
+        return [word.Text];
+    }
+
+    /// <summary>Reads one simple command, which either assigns variables or calls a program.</summary>
     private void Read(List<CibWord> written, bool isCertain, bool isApart)
     {
-        var assigned = written[0].Is("export", "local", "readonly", "declare")
-            ? written.FindAll(ShellVariables.IsAssignment)
-            : written.TrueForAll(ShellVariables.IsAssignment) ? written : null;
-        if (_followsTool && assigned == written) _assignedAfterTool.AddRange(written);
-        _followsTool = _followsChange = false;
+        List<CibWord>? assigned = null;
+        if (written[0].Is("export", "local", "readonly", "declare"))
+            assigned = written.FindAll(ShellVariables.IsAssignment);
+        else if (written.TrueForAll(ShellVariables.IsAssignment))
+        {
+            assigned = written;
+            if (_followsTool) _assignedAfterTool.AddRange(written);
+        }
+
+        _followsTool = false;
+        _followsChange = false;
         if (assigned is null)
         {
             Run(written, isCertain);
@@ -206,21 +239,29 @@ internal sealed partial class ShellScript(
         var unknown = new List<CibWord>();
         var document = written.Find(ShellLexer.IsDocument) ?? _pipedDocument;
         _pipedDocument = null;
-        var words = written.SkipWhile(ShellVariables.IsAssignment).Where(word => word != document)
-            .SelectMany(word => _variables.Expand(word, unknown)).ToList();
+        var words = written.SkipWhile(ShellVariables.IsAssignment)
+            .Where(word => word != document)
+            .SelectMany(word => _variables.Expand(word, unknown))
+            .ToList();
         words = WithoutSudo(words);
         if (words is not [var program, ..]) return;
         _followsTool = IsTool(program);
-        if (!_followsTool) Skip(written, program);
-        _followsChange = _followsTool
-            && apply(words, document is null ? null : _variables.ExpandDocument(document, unknown));
+        if (!_followsTool)
+        {
+            Skip(written, program);
+            return;
+        }
+
+        var expandedDocument = document is null ? null : _variables.ExpandDocument(document, unknown);
+        _followsChange = apply(words, expandedDocument);
         if (!_followsChange) return;
         if (!isCertain) remark(program, Placement, "this command is read as if it ran once; the script may not do so");
-        foreach (var each in unknown.Where(each => _reported.Add(each.Text)))
-            remark(
-                each, Setup,
-                (each.Text is ['`', ..] or [_, '(', ..] ? "the output of a command" : each.Shown)
-                + " is not known, so it stays as it is written; replace it");
+        foreach (var each in unknown)
+        {
+            if (!_reported.Add(each.Text)) continue;
+            var subject = each.Text is ['`', ..] or [_, '(', ..] ? "the output of a command" : each.Shown;
+            remark(each, Setup, subject + " is not known, so it stays as it is written; replace it");
+        }
     }
 
     private static List<CibWord> WithoutSudo(List<CibWord> words)
@@ -232,6 +273,7 @@ internal sealed partial class ShellScript(
         return words[Math.Min(at, words.Count)..];
     }
 
+    /// <summary>Reports a command of another program, and forgets the variables that it may have changed.</summary>
     private void Skip(List<CibWord> written, CibWord program)
     {
         var text = string.Join(' ', written.Select(word => word.Text));
@@ -269,7 +311,10 @@ internal sealed partial class ShellScript(
         + @"|(op|meta|clone|promotable) |--\w)")]
     private static partial Regex Command();
 
-    /// <summary>A no-break space in Latin-1 is decoded as U+FFFD.</summary>
+    /// <summary>
+    /// Matches a call of a tool that may change the CIB. U+FFFD counts as a blank, because a no-break space in Latin-1
+    /// is decoded as that character.
+    /// </summary>
     [GeneratedRegex(
         @"\b((pcs|crm)[ \uFFFD]+(-|conf|cons|res|ston|prop|node|clus|quo)|cibadmin\b|crm_(attribute|resource)\b)")]
     private static partial Regex Tool();

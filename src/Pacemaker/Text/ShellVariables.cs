@@ -11,10 +11,15 @@ internal sealed partial class ShellVariables
 {
     private const int MaxExpanded = 16 << 20;
 
+    /// <summary>
+    /// The pattern of whatever a shell would expand: a command substitution, <c>$NAME</c>, <c>${NAME}</c>,
+    /// <c>${NAME:-DEFAULT}</c>, and the other forms in braces or brackets, whose values are always unknown here.
+    /// </summary>
     private const string Expanded = ShellLexer.Substitution
         + """ | \$(?<name>\w+|[@*?\#$]) | \$\{(?<name>\w+)(:-((?<default>[^}$`"']*) | "(?<default>[^}$`"'\s]*)"))?\}"""
         + """ | \$\{[^}]*\} | \$\[[^\]]*\]""";
 
+    // A null value means that the variable is unknown.
     private readonly Dictionary<string, string?> _values = new(StringComparer.Ordinal);
     private readonly HashSet<string> _distrusted = new(StringComparer.Ordinal);
     private long _expanded;
@@ -55,11 +60,14 @@ internal sealed partial class ShellVariables
         var name = word.Name.TrimEnd('+');
         var unknown = new List<CibWord>();
         var value = Expand(word, unknown, splits: false)[0].Value;
-        var isKnown = unknown is [] && name == word.Name && word.Value is not ['(', ..]
-            && (isCertain || _values.GetValueOrDefault(name, value) == value);
+        var isAppend = name != word.Name;
+        var isArray = word.Value is ['(', ..];
+        var isUnambiguous = isCertain || _values.GetValueOrDefault(name, value) == value;
+        var isKnown = unknown is [] && !isAppend && !isArray && isUnambiguous;
         Set(name, isKnown ? value : null);
     }
 
+    /// <summary>Removes a word's quotes and expands its variables. Returns the resulting words.</summary>
     /// <param name="unknown">Receives the parts that cannot be expanded, and are left as written.</param>
     /// <param name="splits">Whether the value of a variable outside quotes is split at its blanks.</param>
     public List<CibWord> Expand(CibWord word, List<CibWord> unknown, bool splits = true)
@@ -70,10 +78,12 @@ internal sealed partial class ShellVariables
         for (var at = 0; at < word.Text.Length;)
         {
             var match = Part().Match(word.Text, at);
+            // Inside double quotes, a single quote is an ordinary character.
             var part = isQuoted && match.Value is (['\'', ..] or ['$', '\'', ..]) ? match.Value[..1] : match.Value;
             at += part.Length;
             hasQuotes |= part[0] is '"' or '\'';
-            isQuoted ^= part == "\"";
+            if (part == "\"") isQuoted = !isQuoted;
+            // Null means that the value of this part is unknown.
             var value = part switch
             {
                 "\"" or "\\\n" => "",
@@ -81,6 +91,7 @@ internal sealed partial class ShellVariables
                 ['$', '\'', .. var inner, '\''] => inner.Contains('\\') ? null : inner,
                 "$" when !isQuoted && word.Text.AsSpan(at) is ['"', ..] => "",
                 ['\\', var sign] when !isQuoted || "$`\"\\".Contains(sign) => $"{sign}",
+                // A variable, a command substitution, or a placeholder in angle brackets.
                 ['$' or '`' or '<', _, ..] => ValueOf(match),
                 ['{', _, ..] when !isQuoted => null,
                 _ => part,
@@ -100,9 +111,11 @@ internal sealed partial class ShellVariables
     /// </summary>
     public CibWord ExpandDocument(CibWord document, List<CibWord> unknown)
     {
+        // The shell expands nothing in a here-document whose delimiter is quoted.
+        if (document.Unquoted == 0) return document;
         var line = document.Line;
         var counted = 0;
-        return document.Unquoted == 0 ? document : document.With(Expansion().Replace(document.Text, match =>
+        return document.With(Expansion().Replace(document.Text, match =>
         {
             line += document.Text.AsSpan(counted..match.Index).Count('\n');
             counted = match.Index;
@@ -112,10 +125,16 @@ internal sealed partial class ShellVariables
         }));
     }
 
-    private string Counted(string text, CibWord word) => (_expanded += text.Length + 1) > MaxExpanded
-        ? throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead")
-        : text;
+    /// <summary>Adds the text to the total size of all expansions, and returns it. Throws above the limit.</summary>
+    private string Counted(string text, CibWord word)
+    {
+        _expanded += text.Length + 1;
+        if (_expanded > MaxExpanded)
+            throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead");
+        return text;
+    }
 
+    /// <summary>Returns the value of an expansion, or null if it is unknown.</summary>
     private string? ValueOf(Match match)
     {
         if (SideEffect().IsMatch(match.Value)) ForgetNamesIn(new CibWord(match.Value, Line: 0, Column: 0, Unquoted: 0));
@@ -133,13 +152,17 @@ internal sealed partial class ShellVariables
     [GeneratedRegex(@"(?<![\w$])[A-Za-z_]\w*")]
     private static partial Regex BareName();
 
-    /// <summary>Such as <c>$((n++))</c> and <c>${n:=1}</c>.</summary>
+    /// <summary>Matches an expansion that assigns a variable, such as <c>$((n++))</c> and <c>${n:=1}</c>.</summary>
     [GeneratedRegex(@"^\$(\(\(.*(\+\+|--|=)|\{\w+:?=)")]
     private static partial Regex SideEffect();
 
     [GeneratedRegex($$"""\\[$`\\] | {{Expanded}}""", RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Expansion();
 
+    /// <summary>
+    /// Matches the next part of a word: a text in single quotes, an escaped character, an expansion, a placeholder, a
+    /// list or range in braces, plain text, or any other single character.
+    /// </summary>
     [GeneratedRegex(
         $$"""
         \G(?: '[^']*' | \$'(?>\\.|[^'\\])*' | \\. | {{Expanded}} | {{ShellLexer.Placeholder}}
