@@ -4,7 +4,10 @@ using System.Text;
 
 namespace Ocf.Charts;
 
-/// <summary>The timeline of an outage, rehearsed or real, as HTML without scripts. Times are in ticks.</summary>
+/// <summary>
+/// Renders the timeline of an outage, rehearsed or real, as HTML without scripts. Times are in
+/// <see cref="TimeSpan"/> ticks.
+/// </summary>
 internal sealed class BandChart(long start, long end)
 {
     private const int MaxTicks = 10;
@@ -46,12 +49,15 @@ internal sealed class BandChart(long start, long end)
         if (shown != "") _rows.AppendLine($"<{tag}>{WebUtility.HtmlEncode(label)}</{tag}><svg>{shown}</svg>");
     }
 
+    /// <summary>Adds a time axis whose labels count from the time <paramref name="zero"/>.</summary>
     public void AddAxis(string label, long zero)
     {
         var second = TimeSpan.TicksPerSecond;
         var day = TimeSpan.TicksPerDay;
         var least = (end - start) / MaxTicks;
-        var step = StepSeconds.Select(one => one * second).FirstOrDefault(one => one >= least, (least / day + 1) * day);
+        // Use the smallest round step that needs no more marks than allowed, or else a whole number of days.
+        var wholeDays = (least / day + 1) * day;
+        var step = StepSeconds.Select(seconds => seconds * second).FirstOrDefault(ticks => ticks >= least, wholeDays);
         var (unit, name) = step switch
         {
             >= TimeSpan.TicksPerDay => (day, "d"),
@@ -59,9 +65,10 @@ internal sealed class BandChart(long start, long end)
             >= TimeSpan.TicksPerMinute => (TimeSpan.TicksPerMinute, "min"),
             _ => (second, "s"),
         };
-        AddRow(label, Enumerable.Range(0, MaxTicks)
-            .Select(i => new Band(zero + i * step, zero + (i + 1) * step, "tick", $"{i * step / unit} {name}"))
-            .Where(tick => tick.From + least / 2 < end));
+        var marks = Enumerable.Range(0, MaxTicks)
+            .Select(i => new Band(zero + i * step, zero + (i + 1) * step, "tick", $"{i * step / unit} {name}"));
+        // Omit a mark that is too close to the end for its label to fit.
+        AddRow(label, marks.Where(mark => mark.From + least / 2 < end));
     }
 
     public string ToHtml() => $"<div class=\"chart\">\n{_rows}</div>";

@@ -85,9 +85,9 @@ internal sealed class NamedLock(ILockScope locks, string name, ProviderRules rul
     {
         ArgumentNullException.ThrowIfNull(name);
         var bytes = Encoding.UTF8.GetBytes(name);
-        return bytes.Length is > 0 and <= LockLimits.Name && !name.Any(char.IsControl) && !name.Any(reserved.Contains)
-            ? name
-            : $"sha256:{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
+        var isAccepted = bytes.Length is > 0 and <= LockLimits.Name
+            && !name.Any(char.IsControl) && !name.Any(reserved.Contains);
+        return isAccepted ? name : $"sha256:{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
     }
 
     private async Task<T> AcquireHandleAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)

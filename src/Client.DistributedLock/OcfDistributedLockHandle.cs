@@ -63,6 +63,7 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     /// <inheritdoc/>
     public ValueTask UpgradeToWriteLockAsync(TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
+        // This method is not async, so that a wrong handle or timeout throws at the call, and not from the task.
         return AwaitAsync(Upgradeable().Name, TryUpgradeAsync(timeout, cancellationToken));
 
         async ValueTask AwaitAsync(string name, Task<bool> upgrade)

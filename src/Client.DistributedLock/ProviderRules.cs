@@ -7,12 +7,14 @@ internal readonly record struct ProviderRules(bool ReleaseOnCollection, bool Str
     /// Validates a timeout. The interfaces require that a bad timeout throws at the call, and not from the task.
     /// </summary>
     /// <returns>Null for no limit.</returns>
-    public TimeSpan? Checked(TimeSpan? timeout) =>
-        timeout == Timeout.InfiniteTimeSpan || timeout == TimeSpan.MaxValue ? null
-        : timeout < TimeSpan.Zero
-            ? throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "must be infinite, or not negative")
-        : StrictChecks && timeout > TimeSpan.FromMilliseconds(int.MaxValue)
-            ? throw new ArgumentOutOfRangeException(
-                nameof(timeout), timeout, $"must be infinite, or at most {int.MaxValue} ms")
-        : timeout;
+    public TimeSpan? Checked(TimeSpan? timeout)
+    {
+        if (timeout == Timeout.InfiniteTimeSpan || timeout == TimeSpan.MaxValue) return null;
+        if (timeout < TimeSpan.Zero)
+            throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "must be infinite, or not negative");
+        if (StrictChecks && timeout > TimeSpan.FromMilliseconds(int.MaxValue))
+            throw new ArgumentOutOfRangeException(
+                nameof(timeout), timeout, $"must be infinite, or at most {int.MaxValue} ms");
+        return timeout;
+    }
 }

@@ -11,6 +11,7 @@ internal static class TimedAttempts
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>Repeats an attempt until it succeeds or the timeout expires.</summary>
     /// <param name="attempt">Makes one attempt with the given timeout; null means no limit.</param>
     /// <param name="timeout">The result of <see cref="ProviderRules.Checked"/>.</param>
     /// <param name="cancellation">Ends the wait.</param>
@@ -21,14 +22,14 @@ internal static class TimedAttempts
         cancellation.ThrowIfCancellationRequested();
         var began = Stopwatch.GetTimestamp();
         var rest = timeout;
-        while (!await attempt(rest > TakeLock.MaxPatience ? TakeLock.MaxPatience : rest).ConfigureAwait(false))
+        while (true)
         {
+            var attemptTimeout = rest > TakeLock.MaxPatience ? TakeLock.MaxPatience : rest;
+            if (await attempt(attemptTimeout).ConfigureAwait(false)) return true;
             rest = timeout - Stopwatch.GetElapsedTime(began) - Pause;
             if (rest <= TimeSpan.Zero) return false;
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }
-
-        return true;
     }
 
     public static TimeoutException TimedOut(string name, TimeSpan? timeout) =>

@@ -9,6 +9,7 @@ namespace Ocf.Generator;
 /// The number that begins its encoding. Null for a part, which only occurs inside other types.
 /// </param>
 /// <param name="Since">The protocol level that introduced the type.</param>
+/// <param name="IsRecord">Whether it derives from the kernel's record type. This is not the C# keyword.</param>
 /// <param name="IsChecked">Whether the type has its own check that it is well-formed.</param>
 /// <param name="Retired">The numbers of removed fields.</param>
 /// <param name="ReleasedAt">The protocol levels at which it was released with fewer fields.</param>
@@ -48,7 +49,9 @@ internal sealed record Field(
     /// <summary>The local variable that holds it while a message is read.</summary>
     public string Local => char.ToLowerInvariant(Name[0]) + Name.Substring(1) + "Value";
 
+    /// <summary>Returns the protobuf key of this field, which is its number and a wire type, as a C# literal.</summary>
     public string KeyOf(int wireType) => $"{Number << 3 | wireType}u";
 
+    /// <summary>The key with which the field is written. A packed list has wire type 2, length-delimited.</summary>
     public string Key => KeyOf(IsNumbers ? 2 : Form.WireType);
 }

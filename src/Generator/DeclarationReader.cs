@@ -34,8 +34,12 @@ internal sealed class DeclarationReader
         var retired = AttributesOf(_type, "RetiredAttribute").Select(each => (int)ValueOf(each)).ToList();
         var fields = FieldsOf(retired);
         foreach (var number in retired)
-            if (number < 1 || number > fields.Count + retired.Count || retired.Count(each => each == number) > 1)
+        {
+            var isInRange = number >= 1 && number <= fields.Count + retired.Count;
+            if (!isInRange || retired.Count(each => each == number) > 1)
                 ReportFault(_type, $"has no place for the retired field {number}; name each number once, as it was");
+        }
+
         if (Contains(_type, _type, new HashSet<ISymbol>(SymbolEqualityComparer.Default)))
             ReportFault(_type, "contains itself; bytes from outside must decide no depth");
         var wire = AttributesOf(_type, "WireAttribute").First().ConstructorArguments;
@@ -58,6 +62,7 @@ internal sealed class DeclarationReader
         from level in levels.Values
         select Convert.ToInt32(level.Value, Culture);
 
+    /// <summary>Returns the tag that the arguments of <c>[Wire(family, number)]</c> give, or null without them.</summary>
     private int? TagOf(IReadOnlyList<TypedConstant> wire)
     {
         var hasTag = DerivesFrom(KernelNames.Message) || DerivesFrom(KernelNames.Record);
@@ -71,6 +76,7 @@ internal sealed class DeclarationReader
         return family * KernelNames.FamilySize + number;
     }
 
+    /// <summary>Reads the primary constructor's parameters as fields, numbered from 1 without retired numbers.</summary>
     private List<Field> FieldsOf(IReadOnlyList<int> retired)
     {
         var fields = new List<Field>();
@@ -81,8 +87,8 @@ internal sealed class DeclarationReader
         var last = 1;
         foreach (var parameter in constructor.Parameters)
         {
-            do number++;
-            while (retired.Contains(number));
+            number++;
+            while (retired.Contains(number)) number++;
             if (FieldOf(parameter, number) is not { } field) continue;
             if (field.Since < last) ReportFault(parameter, "is older than the field before it; a new field comes last");
             last = field.Since;
@@ -104,7 +110,9 @@ internal sealed class DeclarationReader
             return null;
         }
 
-        var ownMax = count == Count.List ? bounds is [_, { Value: long each }] ? each : null : max;
+        // On a list, the first argument of [Max] limits the number of elements, and the second each element.
+        var ownMax = max;
+        if (count == Count.List) ownMax = bounds is [_, { Value: long each }] ? each : null;
         var (form, fault) = FormReader.Of(type, ownMax, isFixed);
         if (form is null || (isFixed && count != Count.One))
         {
@@ -123,14 +131,16 @@ internal sealed class DeclarationReader
     {
         if (!parameter.HasExplicitDefaultValue) return null;
         var value = parameter.ExplicitDefaultValue;
-        if (value is null or false or "" || (value is not true and not string && Convert.ToDecimal(value) == 0))
-            return null;
+        if (value is null or false or "") return null;
+        var isNumber = value is not true and not string;
+        if (isNumber && Convert.ToDecimal(value) == 0) return null;
         if (form is NumberForm && value is not string)
             return $"({form.Type})({(value is true ? "true" : Convert.ToString(value, Culture))})";
         ReportFault(parameter, "can mean a number other than zero when it is absent, and nothing else");
         return null;
     }
 
+    /// <summary>Splits a list or nullable type into how many values it has, and the type of each.</summary>
     private static (Count Count, ITypeSymbol Type) Unwrap(ITypeSymbol type)
     {
         if (type is INamedTypeSymbol { TypeArguments: [var inner] } generic)
@@ -144,15 +154,18 @@ internal sealed class DeclarationReader
             : (Count.One, type);
     }
 
+    /// <summary>Whether a record has a field of the type <paramref name="wanted"/>, at any depth.</summary>
     private static bool Contains(INamedTypeSymbol type, INamedTypeSymbol wanted, ISet<ISymbol> seen)
     {
         // The copy constructor of a record is not public.
         var constructors = type.InstanceConstructors.Where(each => each.DeclaredAccessibility == Accessibility.Public);
         foreach (var parameter in constructors.SelectMany(each => each.Parameters))
-            if (Unwrap(parameter.Type).Type is INamedTypeSymbol { IsRecord: true } inner
-                && (SymbolEqualityComparer.Default.Equals(wanted, inner)
-                    || (seen.Add(inner) && Contains(inner, wanted, seen))))
-                return true;
+        {
+            if (Unwrap(parameter.Type).Type is not INamedTypeSymbol { IsRecord: true } inner) continue;
+            if (SymbolEqualityComparer.Default.Equals(wanted, inner)) return true;
+            if (seen.Add(inner) && Contains(inner, wanted, seen)) return true;
+        }
+
         return false;
     }
 

@@ -14,6 +14,7 @@ internal static class DecoderSource
         foreach (var field in type.Fields) AddCases(code, field);
         code.Line("default:").Line("{").Line("reader.Skip(key);").Line("break;").Line("}");
         code.Line("}").Line("}").Line();
+        // After the loop, the generated code completes the absent fields, and fails if a required one is missing.
         foreach (var field in type.Fields)
             if (field.Count == Count.One && field.Form.StartsAsNull && !field.Form.IsRequired)
                 code.Line($"var {field.Local}Whole = {field.Form.Complete(field.Local)};");
@@ -29,11 +30,12 @@ internal static class DecoderSource
     private static void AddLocal(Code code, Field field)
     {
         var type = field.Form.Type;
+        var initialValue = field.Default ?? (type == "string" ? "\"\"" : "default");
         code.Line((field.Count, field.Form.StartsAsNull) switch
         {
             (Count.List, _) => $"{type}[]? {field.Local} = null; var {field.Local}Count = 0;",
             (Count.Optional, _) or (_, true) => $"{type}? {field.Local} = null;",
-            _ => $"{type} {field.Local} = {field.Default ?? (type == "string" ? "\"\"" : "default")};",
+            _ => $"{type} {field.Local} = {initialValue};",
         });
     }
 
@@ -47,6 +49,7 @@ internal static class DecoderSource
 
         var room = $"if (reader.MakeRoom(ref {field.Local}, key, {field.Max}, {(field.IsNumbers ? "true" : "false")}))";
         var one = $"{field.Local}[{field.Local}Count++] = {field.Form.Read};";
+        // As in protobuf, a list of numbers is accepted both packed and with one field for each element.
         if (field.IsNumbers)
             AddCase(code, field.Key, room, "{", "var rest = reader.Enter();", $"while (!reader.IsAtEnd) {one}",
                 "reader.Leave(rest);", "}");

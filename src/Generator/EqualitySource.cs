@@ -16,6 +16,7 @@ internal static class EqualitySource
         code.Line().Line($"public bool Equals({type.Name}{(isStruct ? "" : "?")} other) =>")
             .Line($"    {(isStruct ? "" : "other is not null && ")}{string.Join("\n        && ", equal)};");
         code.Line().Line("public override int GetHashCode()").Line("{").Line("var hash = 17UL;");
+        // The hash covers only numbers and the lengths of lists. That is enough for equal values to have equal hashes.
         foreach (var field in type.Fields)
             if (field.Count == Count.List)
                 code.Line($"hash = unchecked(hash * 31 + (ulong)this.{field.Name}.Count);");

@@ -233,7 +233,7 @@ internal sealed class LabCluster : IDisposable
     {
         if (!node.HasPower || node.Daemon != 0) return;
         Truth.DaemonEnded(node.Id);
-        // A negative code means that the daemon did not exit by itself.
+        // A negative code means that the daemon has been started again, and that its end is not recorded yet.
         if (node.LastExitCode < 0) return;
         var why = $"has its cluster process end with exit code {node.LastExitCode}";
         Report(node.Id, new DaemonChanged(IsRunning: false, why));

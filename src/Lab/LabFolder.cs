@@ -61,7 +61,7 @@ public sealed class LabFolder : IDisposable
     }
 
     /// <summary>
-    /// Copies the logs, the configuration and the agents' witness log to a folder. The key is never copied.
+    /// Copies the logs, the configuration and the log of agent actions to a folder. The key is never copied.
     /// </summary>
     public void CopyLogs(string target)
     {

@@ -14,11 +14,25 @@ public static class LabLimits
     /// <summary>A sentence for each part of the scenario that cannot be carried out here.</summary>
     public static IReadOnlyList<string> Of(Scenario scenario) => Of(scenario, compares: false);
 
+    /// <summary>
+    /// Like <see cref="Of(Scenario)"/>. A comparison of stacks (<paramref name="compares"/>) may also change groups.
+    /// </summary>
     internal static IReadOnlyList<string> Of(Scenario scenario, bool compares)
     {
         var refused = new List<string>();
+        CheckNetwork(scenario, refused);
+        CheckFencing(scenario, refused);
+        CheckResources(scenario, refused);
+        CheckSteps(scenario, compares, refused);
+        CheckWorkloads(scenario, refused);
+        return [.. refused.Distinct()];
+    }
+
+    private static void CheckNetwork(Scenario scenario, List<string> refused)
+    {
         var network = scenario.Network;
         var netem = WhyNot(Act.ShapeLinks);
+        // The lab can only drop packets, so all other properties of a link must have their defaults.
         if (network.Default with { Loss = default, DropLarger = 0 } != LinkQuality.Default)
             refused.Add($"{scenario.FileName}:{network.Line}: 'default' of 'network' {NotForReal}: {netem}");
         foreach (var rule in network.Links.Where(rule => ChangeLink.NeedsOf(rule.Change) == Act.ShapeLinks))
@@ -27,11 +41,19 @@ public static class LabLimits
             refused.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
         foreach (var router in scenario.Cluster.Properties.Routers.Where(router => router.Contains(':')))
             refused.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
+    }
+
+    private static void CheckFencing(Scenario scenario, List<string> refused)
+    {
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
             refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
         foreach (var device in scenario.Cluster.Fencing)
             if (device.IsHeuristic || device.Agent == SimulatedCluster.UnfencingAgent)
                 refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: a lab has one agent for all devices");
+    }
+
+    private static void CheckResources(Scenario scenario, List<string> refused)
+    {
         if (scenario.Cluster.ArbitratedTickets.Count > 0)
             refused.Add($"{scenario.FileName}: 'tickets' {NotForReal}: {WhyNot(Act.OtherSites)}");
         foreach (var resource in scenario.Cluster.Resources)
@@ -45,6 +67,10 @@ public static class LabLimits
         foreach (var group in scenario.Cluster.Groups)
             if (group.Instance?.Owner is { Network.Count: > 0 } bundle)
                 refused.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");
+    }
+
+    private static void CheckSteps(Scenario scenario, bool compares, List<string> refused)
+    {
         foreach (var step in scenario.Steps)
             foreach (var transition in Transition.In(step.Trigger.When))
                 refused.Add(
@@ -54,14 +80,19 @@ public static class LabLimits
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
                 foreach (var reason in ReasonsAgainst(verb, scenario, compares).OfType<string>())
                     refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
+    }
+
+    private static void CheckWorkloads(Scenario scenario, List<string> refused)
+    {
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
-            if (!PortableWorkloads.Has(workload.Kind))
-                refused.Add(
-                    $"{scenario.FileName}:{workload.Line}: workload '{workload.Id}' cannot be run for real: "
-                    + (workload.Kind == WorkloadKind.KvRegister
-                        ? "the agents of a lab serve no clients"
-                        : $"clients of the kind {workload.Kind.Name} need a simulated node"));
-        return [.. refused.Distinct()];
+        {
+            if (PortableWorkloads.Has(workload.Kind)) continue;
+            var reason = workload.Kind == WorkloadKind.KvRegister
+                ? "the agents of a lab serve no clients"
+                : $"clients of the kind {workload.Kind.Name} need a simulated node";
+            refused.Add(
+                $"{scenario.FileName}:{workload.Line}: workload '{workload.Id}' cannot be run for real: " + reason);
+        }
     }
 
     /// <summary>Returns why the lab cannot do an action, or null if it can.</summary>
@@ -91,8 +122,11 @@ public static class LabLimits
         _ => null,
     };
 
-    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario, bool compares) =>
-        verb is FailWitness fail ? [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)]
-        : verb is Reconfigure { Change.Tickets: not null } ? [WhyNot(Act.OtherSites)]
-        : verb.Needs.Where(act => !compares || act != Act.ChangeGroups).Select(WhyNot);
+    /// <summary>Returns why the lab cannot do each action of a verb, with null for those that it can do.</summary>
+    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario, bool compares)
+    {
+        if (verb is FailWitness fail) return [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)];
+        if (verb is Reconfigure { Change.Tickets: not null }) return [WhyNot(Act.OtherSites)];
+        return verb.Needs.Where(act => !compares || act != Act.ChangeGroups).Select(WhyNot);
+    }
 }

@@ -79,11 +79,16 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         _isBroken = _socket.Send(frame, SocketFlags.None, out _) < frame.Length;
     }
 
+    /// <summary>
+    /// Removes the first frame from the buffer and decodes it. Returns null if it is incomplete, or if it is invalid,
+    /// which also breaks the link.
+    /// </summary>
     private ClientTold? TakeFrame()
     {
         const int header = ClientFrames.HeaderLength;
         if (_count < header) return null;
         var length = ClientFrames.LengthOf(_bytes, ClientFrames.MaxTold);
+        // The length is null if the frame is too long. Then this comparison is false, and the next check reports it.
         if (header + length > _count) return null;
         if (length is not { } known
             || !ClientFrames.TryDecode<ClientTold>(_bytes.AsSpan(header, known), Composition.Codec, out var response))

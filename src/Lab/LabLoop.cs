@@ -46,6 +46,8 @@ internal sealed class LabLoop(TimeSpan glance)
 
     public void RestartClock() => _began = Stopwatch.GetTimestamp();
 
+    /// <summary>Runs posted actions, timers and checks until <paramref name="isOver"/> returns true.</summary>
+    /// <param name="isOver">Is evaluated before each round.</param>
     /// <param name="check">Polls the machines, and returns true if anything has changed.</param>
     /// <param name="changed">Is called after anything has happened, to run the checkers.</param>
     public void Run(Func<bool> isOver, Func<bool> check, Action changed)
@@ -78,17 +80,20 @@ internal sealed class LabLoop(TimeSpan glance)
     {
         if (!_timers.TryPeek(out _, out var due)) return glance;
         var left = due.At - Now;
-        return left <= TimeSpan.Zero ? TimeSpan.Zero : left < glance ? left : glance;
+        if (left <= TimeSpan.Zero) return TimeSpan.Zero;
+        return left < glance ? left : glance;
     }
 
     private void CheckWatches()
     {
+        // A watch that one of these actions adds goes to the end of the list, and waits for the next round.
         var due = _watches.Count;
         for (var i = 0; i < due; i++)
         {
             if (!_watches[i].Condition()) continue;
             var then = _watches[i].Then;
-            _watches.RemoveAt(i--);
+            _watches.RemoveAt(i);
+            i--;
             due--;
             then();
         }

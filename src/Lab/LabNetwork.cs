@@ -88,7 +88,8 @@ internal sealed class LabNetwork
         _shell.Run($"nft -f - <<'END'\n{rules}END");
         var before = _unplugged;
         _unplugged = Cables.Unplugged;
-        // A machine without power has no port.
+        // Switch the ports of the nodes whose cable was pulled or put back. Ignore errors, because a machine without
+        // power has no port.
         foreach (var node in (before - _unplugged) | (_unplugged - before))
             RunForEach(network => $"ip link set {PortOf(node, network)} {StateOf(node)} 2> /dev/null || true");
     }
@@ -102,9 +103,12 @@ internal sealed class LabNetwork
             rules.Append(pair).Append($" ip length > {largest} drop\n");
         // Choose each network's loss rate so that the chance of loss on all of them is the scenario's rate.
         var share = link.IsCut ? 1 : Math.Pow(link.CommonLoss.PerMillion / 1e6, 1.0 / _networks.Length);
-        foreach (var lost in (int[])[(int)Math.Round(share * 1e6), link.Losses[network].PerMillion])
+        var commonLossPerMillion = (int)Math.Round(share * 1e6);
+        foreach (var lost in (int[])[commonLossPerMillion, link.Losses[network].PerMillion])
+        {
             // The kernel rejects a random rule with a probability of one.
             if (lost == Probability.Always.PerMillion) rules.Append(pair).Append(" drop\n");
             else if (lost > 0) rules.Append(pair).Append($" numgen random mod 1000000 < {lost} drop\n");
+        }
     }
 }

@@ -21,7 +21,10 @@ internal sealed class LabNode(
 
     private readonly object _gate = new();
     private ManualResetEventSlim _poweredOff = new(true);
+
+    /// <summary>The process id of the nsenter that is the daemon's parent, or 0 if it is not known yet.</summary>
     private int _enter;
+
     private int _incarnation;
 
     public NodeId Id { get; } = id;
@@ -93,11 +96,12 @@ internal sealed class LabNode(
             $"--propagation private sh -c {LabShell.Quote(script)}",
             _ => dark.Set());
         var began = Stopwatch.GetTimestamp();
-        int machine;
-        while ((machine = BootedBy(ReadPidFile(pidFile))) == 0)
+        var machine = BootedBy(ReadPidFile(pidFile));
+        while (machine == 0)
         {
             if (Stopwatch.GetElapsedTime(began) > BootTimeout) throw new IOException($"{Name} does not boot");
             Thread.Sleep(1);
+            machine = BootedBy(ReadPidFile(pidFile));
         }
 
         File.Delete(pidFile);
@@ -117,7 +121,7 @@ internal sealed class LabNode(
         IsPaused = false;
     }
 
-    /// <param name="command">A shell command line.</param>
+    /// <summary>Starts the daemon with a shell command line, and waits until its process exists or has ended.</summary>
     public void StartDaemon(string command)
     {
         if (!HasPower || Daemon != 0) return;
@@ -223,6 +227,7 @@ internal sealed class LabNode(
     private static bool InOtherMounts(int process) =>
         new FileInfo($"/proc/{process}/ns/mnt").LinkTarget != new FileInfo("/proc/self/ns/mnt").LinkTarget;
 
+    /// <summary>Returns the ids of a process's children.</summary>
     public static List<int> Children(int process)
     {
         var children = new List<int>();

@@ -17,7 +17,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     /// <summary>How long after the timeout, or after the end of a node's pause, an answer may still arrive.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
-    // Commands without an answer yet.
+    /// <summary>The number of commands without an answer yet.</summary>
     private int _open;
 
     /// <summary>Describes the first command that was not answered in time; null if there is none.</summary>
@@ -54,10 +54,11 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     private LabNode ChooseContactNode() =>
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
-    // The client talks to the node in question, or to another one if that is down.
+    /// <summary>Sends a request to the preferred node, or to another if that is down, and reports the outcome.</summary>
     private async Task AskAsync(LabNode about, ControlRequest request, string text)
     {
-        var speaker = about.Daemon != 0 ? about : lab.Nodes.FirstOrDefault(node => node.Daemon != 0) ?? about;
+        var speaker = about;
+        if (about.Daemon == 0) speaker = lab.Nodes.FirstOrDefault(node => node.Daemon != 0) ?? about;
         Interlocked.Increment(ref _open);
         try
         {

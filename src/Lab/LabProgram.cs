@@ -18,8 +18,12 @@ internal sealed record LabProgram(string Command, int NewestLevel, string Remark
         ? new(release.Program, Upgrade.LevelsOf(scenario).Oldest, $", release {release.Name}")
         : Ours;
 
-    /// <summary>The line for a shell that runs a node.</summary>
-    public string NodeCommand(string arguments) =>
-        $"{ForShell} {arguments}"
-        + (Command == Ours.Command && NewestLevel < Ours.NewestLevel ? $" --max-protocol-level {NewestLevel}" : "");
+    /// <summary>
+    /// Returns the shell command that runs a node. This version is capped if it stands in for an older protocol level.
+    /// </summary>
+    public string NodeCommand(string arguments)
+    {
+        var isLevelCapped = Command == Ours.Command && NewestLevel < Ours.NewestLevel;
+        return $"{ForShell} {arguments}" + (isLevelCapped ? $" --max-protocol-level {NewestLevel}" : "");
+    }
 }

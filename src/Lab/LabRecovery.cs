@@ -8,6 +8,8 @@ namespace Ocf.Lab;
 internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder) : IRecoveryActs
 {
     private readonly string _backup = Path.Combine(folder, "backup");
+
+    /// <summary>The configuration at the time of the backup, or null if there is no backup.</summary>
     private Configuration.ClusterConfiguration? _saved;
 
     public bool HasBackup => _saved is not null;
@@ -18,6 +20,7 @@ internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder)
         var names = LabShell.Quote(string.Join(',', lost.Select(lab.Cluster.NameOf)));
         Run($"recover --lost {names} --socket {lab[node].ControlSocket}", then, () =>
         {
+            // Mirror the recovery in the configuration that the checkers use: the lost nodes have no votes any more.
             var cluster = lab.Cluster;
             var votes = cluster.MemberNodes.Select(each => lost.Contains(each) ? 0 : cluster.Nodes[each.Index].Votes);
             if (!cluster.Quorum.TwoNode) lab.Cluster = new ClusterChange { Votes = votes }.AppliedTo(cluster);
@@ -31,6 +34,7 @@ internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder)
         $"restore {_backup} --config {lab.FileOf(lab[node])} --node {lab[node].Name} --data {lab[node].Disk}", then,
         () => lab.Cluster = _saved ?? lab.Cluster);
 
+    /// <summary>Runs an <c>ocf cluster</c> command. <paramref name="then"/> gets its error, or null on success.</summary>
     private void Run(string arguments, Action<string?> then, Action succeeded) =>
         shell.Start($"exec {LabProgram.Ours.ForShell} cluster {arguments}", result => lab.Loop.Post(() =>
         {

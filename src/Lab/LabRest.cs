@@ -12,10 +12,13 @@ internal sealed class LabRest(LabCluster lab)
 
     public bool IsAtRest => _since is not null;
 
-    public TimeSpan Duration => lab.Loop.Age - _since ?? TimeSpan.Zero;
+    /// <summary>How long the cluster has been at rest; zero if it is not.</summary>
+    public TimeSpan Duration => (lab.Loop.Age - _since) ?? TimeSpan.Zero;
 
     /// <summary>Whether the cluster has been at rest long enough for every monitor to run and find any fault.</summary>
-    public bool IsSettled => Duration > TimeSpan.FromSeconds(1) + lab.Deployed.Resources
+    public bool IsSettled => Duration > TimeSpan.FromSeconds(1) + LongestMonitorInterval;
+
+    private TimeSpan LongestMonitorInterval => lab.Deployed.Resources
         .SelectMany(each => each.Watch.Monitors.Select(monitor => monitor.Interval).Append(IntervalOf(each)))
         .DefaultIfEmpty().Max();
 
@@ -28,10 +31,14 @@ internal sealed class LabRest(LabCluster lab)
     public bool Check()
     {
         var up = lab.Cluster.AllNodes.Where(lab.Truth.IsUp);
-        var isBusy = lab.Calls.IsBusy || lab.Truth.SwitchesAtWork > 0 || !lab.Truth.Booting.IsEmpty
-            || lab.Changes.IsBusy || (lab.Pacemaker?.Operator.IsAtWork ?? lab.Operator.IsAtWork)
+        var isBusy = lab.Calls.IsBusy
+            || lab.Truth.SwitchesAtWork > 0
+            || !lab.Truth.Booting.IsEmpty
+            || lab.Changes.IsBusy
+            || (lab.Pacemaker?.Operator.IsAtWork ?? lab.Operator.IsAtWork)
             || up.Where(node => IsIdle(node, up)) != up;
-        if (isBusy != IsAtRest) return false;
+        var wasBusy = !IsAtRest;
+        if (isBusy == wasBusy) return false;
         _since = isBusy ? null : lab.Loop.Age;
         return true;
     }
@@ -45,8 +52,12 @@ internal sealed class LabRest(LabCluster lab)
     /// <summary>
     /// Whether the node's view holds exactly the nodes that it can reach, and the view's coordinator has nothing to do.
     /// </summary>
-    private bool IsIdle(NodeId node, NodeSet up) =>
-        lab.Truth.ViewOf(node) is { } view && !lab[node].IsPaused
-        && view.Nodes == up.Where(other => other == node || lab.Network.Cables.AreConnected(node, other))
-        && (lab.Truth.ReportOf(view.Coordinator).IsIdle || (lab.Pacemaker is null && !lab.Truth.Quorate(node)));
+    private bool IsIdle(NodeId node, NodeSet up)
+    {
+        if (lab.Truth.ViewOf(node) is not { } view || lab[node].IsPaused) return false;
+        var reachable = up.Where(other => other == node || lab.Network.Cables.AreConnected(node, other));
+        if (view.Nodes != reachable) return false;
+        // Under Ocf, a partition without quorum counts as idle.
+        return lab.Truth.ReportOf(view.Coordinator).IsIdle || (lab.Pacemaker is null && !lab.Truth.Quorate(node));
+    }
 }

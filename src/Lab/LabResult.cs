@@ -8,6 +8,7 @@ namespace Ocf.Lab;
 /// The invariants that the scenario names explicitly. If one of them cannot be judged, the run is undecided.
 /// </param>
 /// <param name="Values">What was measured, by the name of the metric: microseconds or counts.</param>
+/// <param name="Story">The timeline of the run.</param>
 /// <param name="Replaced">The resources for which another agent ran, as <c>vip (ocf:heartbeat:IPaddr2)</c>.</param>
 public sealed record LabResult(
     ulong Seed,

@@ -7,6 +7,7 @@ namespace Ocf.Lab;
 /// <summary>One run of a scenario on real nodes, from its beginning to its end.</summary>
 public sealed class LabRun
 {
+    /// <summary>How long the cluster must stay fully recovered after the last step before the run ends.</summary>
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(5);
 
     private readonly Scenario _scenario;
@@ -31,6 +32,7 @@ public sealed class LabRun
         _scenario = scenario;
         _seed = seed;
         _listener = listener;
+        // The lab and the step driver need each other, so the lab gets a callback to a driver that is created later.
         StepDriver? steps = null;
         _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Report, stack)
         {
@@ -50,7 +52,8 @@ public sealed class LabRun
         _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Report);
         var stage = new LabStage(
             _lab, decision => _invariants.Excuse(decision.Verb), _invariants.Fail, () => _isStopped = true);
-        steps = _steps = new StepDriver(scenario.Steps, stage, _judge);
+        _steps = new StepDriver(scenario.Steps, stage, _judge);
+        steps = _steps;
         _commands = new CommandClients(stage, scenario.Workloads);
     }
 
@@ -95,6 +98,7 @@ public sealed class LabRun
         };
     }
 
+    /// <summary>Evaluates the invariants, claims and meters after anything has happened.</summary>
     private void Judge()
     {
         var now = _lab.Loop.Now;
@@ -105,6 +109,7 @@ public sealed class LabRun
         _lab.Truth.Observed();
         if (_judge.NextDeadline is not { } deadline || deadline == _nextDeadline) return;
         _nextDeadline = deadline;
+        // The empty timer wakes the loop, so that the claims are evaluated again at their deadline.
         _lab.Loop.After(deadline > now ? deadline - now : TimeSpan.Zero, () => { });
     }
 
@@ -128,7 +133,9 @@ public sealed class LabRun
 
     private void Report(NodeId? node, Happening what)
     {
-        var change = KeyEvent.Of(_lab is null ? 0 : _lab.Loop.Now.Ticks, number: 0, node, what, _scenario.Cluster);
+        // The lab is null while its own constructor reports events.
+        var ticks = _lab is null ? 0 : _lab.Loop.Now.Ticks;
+        var change = KeyEvent.Of(ticks, number: 0, node, what, _scenario.Cluster);
         _story.Add(change);
         _listener(change);
     }

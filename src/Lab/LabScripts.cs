@@ -20,6 +20,6 @@ internal static class LabScripts
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         File.WriteAllText(path, text);
-        File.SetUnixFileMode(path, (UnixFileMode)0b111_101_101);
+        File.SetUnixFileMode(path, (UnixFileMode)0b111_101_101); // rwxr-xr-x
     }
 }

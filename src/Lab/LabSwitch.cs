@@ -65,6 +65,7 @@ internal sealed class LabSwitch : IDisposable
         }
     }
 
+    /// <summary>Cancels the request when the agent disconnects, which ends the read.</summary>
     private static async Task CancelAtEndAsync(LineReader lines, CancellationTokenSource gone)
     {
         try

@@ -10,12 +10,15 @@ namespace Ocf.Lab;
 /// </summary>
 internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 {
+    // The exit codes of a fence agent. For "status", success means that the node is on.
     private const int Done = 0;
     private const int Error = 1;
     private const int IsOff = 2;
 
     private readonly List<DeviceFault>[] _faults =
         [.. scenario.Cluster.Fencing.Select(_ => new List<DeviceFault>())];
+
+    /// <summary>For each device, the nodes whose power supply or storage path it has cut.</summary>
     private readonly NodeSet[] _cutByDevice = new NodeSet[scenario.Cluster.Fencing.Count];
 
     public bool AreHealthy => Array.TrueForAll(_faults, faults => faults.Count == 0);
@@ -45,6 +48,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         };
     }
 
+    /// <summary>Returns the node and the device index that a request names, or null if either is unknown.</summary>
     private (NodeId Node, int Device)? Find(SwitchOrder order)
     {
         for (var i = 0; i < scenario.Cluster.Fencing.Count; i++)
@@ -67,19 +71,17 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
             return await lab.Loop.InvokeAsync(() => Answer(order, PowerOutcome.Unknown)).ConfigureAwait(false);
         }
 
-        return fault?.How switch
+        return await lab.Loop.InvokeAsync(() => fault?.How switch
         {
-            DeviceFaultKind.Error => await lab.Loop.InvokeAsync(() => Answer(order, PowerOutcome.Failed))
-                .ConfigureAwait(false),
-            DeviceFaultKind.Lie => await lab.Loop.InvokeAsync(() => Answer(order, PowerOutcome.Off))
-                .ConfigureAwait(false),
-            DeviceFaultKind.WrongOutlet => await lab.Loop.InvokeAsync(() => CutWrong(order, target))
-                .ConfigureAwait(false),
-            DeviceFaultKind.Late => await lab.Loop.InvokeAsync(() => Cut(order, target)).ConfigureAwait(false),
-            _ => await lab.Loop.InvokeAsync(() => CutIfAsked(order, target, gone)).ConfigureAwait(false),
-        };
+            DeviceFaultKind.Error => Answer(order, PowerOutcome.Failed),
+            DeviceFaultKind.Lie => Answer(order, PowerOutcome.Off),
+            DeviceFaultKind.WrongOutlet => CutWrong(order, target),
+            DeviceFaultKind.Late => Cut(order, target),
+            _ => CutIfAsked(order, target, gone),
+        }).ConfigureAwait(false);
     }
 
+    /// <summary>Records an "off" request, and returns the fault that affects it, if any, and how long it takes.</summary>
     private (DeviceFault? Fault, TimeSpan Delay) Ask(SwitchOrder order, (NodeId Node, int Device) target)
     {
         Note(order, FencingKind.Asked, PowerOutcome.Unknown);
@@ -185,6 +187,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return Done;
     }
 
+    /// <summary>Whether a device fences by cutting something other than the power, such as storage.</summary>
     private bool LeavesPower(int device) => scenario.Cluster.Fencing[device].LeavesPower;
 
     private void ReportPaths(NodeId node) =>

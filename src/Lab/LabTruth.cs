@@ -9,7 +9,7 @@ namespace Ocf.Lab;
 
 /// <summary>
 /// The observed state of the lab, against which invariants and claims are judged. Power and processes come from the
-/// kernel, and resources from the agents' state files and the witness log. Only views and quorum come from the nodes'
+/// kernel, and resources from the agents' state files and action log. Only views and quorum come from the nodes'
 /// own reports. Two nodes never report at the same instant, so facts that need a simultaneous snapshot
 /// (<see cref="IExactTruth"/>) are not available.
 /// </summary>
@@ -35,6 +35,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     private NodeSet _up;
     private NodeSet _withoutStorage;
 
+    /// <summary>The number of "off" requests that the power switches have not answered yet.</summary>
     public int SwitchesAtWork { get; set; }
 
     public ClusterConfiguration Cluster => lab.Cluster;
@@ -91,8 +92,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         _withoutStorage = has ? _withoutStorage - node : _withoutStorage + node;
         foreach (var resource in lab.Cluster.Resources)
         foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[resource.Index], _promotions[resource.Index]])
-            if (!PowerSupplies.IsPathCut(lab.Cluster, node, resource, hasCut)) truth.GotStorage(node, Now);
-            else truth.LostStorage(node, Now);
+        {
+            if (PowerSupplies.IsPathCut(lab.Cluster, node, resource, hasCut)) truth.LostStorage(node, Now);
+            else truth.GotStorage(node, Now);
+        }
     }
 
     public bool IsUp(NodeId node) => lab.Nodes[node.Index].Daemon != 0;
@@ -154,6 +157,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public NodeSet ActiveOn(int resource) => _resources[resource].ActiveOn;
 
+    /// <summary>Returns the nodes on which a resource runs with other parameters than the configured ones.</summary>
     public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Where(node =>
         LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
             .Any(file => !file.EndsWith(lab.StateFileOf(resource), StringComparison.Ordinal)));
@@ -211,6 +215,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public void Fence(FencingKind kind, NodeId by, NodeId target, PowerOutcome outcome) =>
         Fencing.Add(new FencingEntry(Now, kind, by, target, outcome));
 
+    /// <summary>Records that a machine has been powered on or off. Losing power ends all its resources.</summary>
     public void Powered(NodeId node, bool on)
     {
         Forget(node);
@@ -240,7 +245,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public void MarkHealthy(NodeId node) => _troubledSince[node.Index] = null;
 
-    /// <summary>Reads the witness log and all state files. Returns true if anything has changed.</summary>
+    /// <summary>Reads the log of agent actions and all state files. Returns true if anything has changed.</summary>
     public bool Check()
     {
         var changed = lab.Clients.Check() || _installed.Count > 0;
@@ -307,24 +312,47 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         _reports[node.Index] = default;
     }
 
+    /// <summary>Records the beginning or end of an agent's action in the state of its resource and its role.</summary>
     private void Apply(WitnessEntry entry)
     {
         if (lab.Cluster.FindNode(entry.Node) is not { } node) return;
         foreach (var resource in lab.Cluster.Resources)
         {
             if (resource.Id != entry.Resource) continue;
-            if (entry is { Action: "stop" or "demote", Outcome: "0" }) _promotions[resource.Index].Stopped(node, Now);
-            if (entry is { Action: "stop", Outcome: "begins" }) _resources[resource.Index].EndBegins(node);
-            if (entry is { Action: "demote", Outcome: "begins" }) _promotions[resource.Index].EndBegins(node);
-            if (entry is { Action: "migrate_from", Outcome: "0" })
-                lab.Report(node, new ResourceChanged(resource.Index, ResourceChange.Arrive));
-            // Debian's Dummy has nothing to move: it is stopped at one end, and started at the other.
-            if (entry is { Action: "stop" or "migrate_to", Outcome: "0" })
-                _resources[resource.Index].Stopped(node, Now);
-            else if (entry is { Action: "promote", Outcome: "begins" }) _promotions[resource.Index].StartBegins(node);
-            else if (entry is { Action: "start" or "migrate_from", Outcome: "begins" })
-                _resources[resource.Index].StartBegins(node);
-            else if (entry.Outcome is not ("0" or "begins")) MarkBroken(resource.Index);
+            var instances = _resources[resource.Index];
+            var promotions = _promotions[resource.Index];
+            switch (entry.Action, entry.Outcome)
+            {
+                case ("start" or "migrate_from", "begins"):
+                    instances.StartBegins(node);
+                    break;
+                case ("promote", "begins"):
+                    promotions.StartBegins(node);
+                    break;
+                case ("demote", "begins"):
+                    promotions.EndBegins(node);
+                    break;
+                case ("stop", "begins"):
+                    instances.EndBegins(node);
+                    break;
+                case ("demote", "0"):
+                    promotions.Stopped(node, Now);
+                    break;
+                case ("stop", "0"):
+                    promotions.Stopped(node, Now);
+                    instances.Stopped(node, Now);
+                    break;
+                // Debian's Dummy has nothing to move: it is stopped at one end, and started at the other.
+                case ("migrate_to", "0"):
+                    instances.Stopped(node, Now);
+                    break;
+                case ("migrate_from", "0"):
+                    lab.Report(node, new ResourceChanged(resource.Index, ResourceChange.Arrive));
+                    break;
+                case (_, not ("0" or "begins")):
+                    MarkBroken(resource.Index);
+                    break;
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ namespace Ocf.Lab;
 /// </summary>
 internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folder, ClusterKey key)
 {
+    /// <summary>The name of a link in a node's shared folder. While it exists, the node's heuristics fail.</summary>
     private const string FailingHeuristics = "heuristics-fail";
 
     private readonly Dictionary<string, LabArbiter> _arbiters = [];
@@ -45,7 +46,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
         return quorum;
     }
 
-    /// <returns>An action that ends the fault.</returns>
+    /// <summary>Injects a fault, and returns an action that ends it.</summary>
     public Action Break(WitnessFault fault)
     {
         if (fault.How == WitnessFaultKind.Wipe)
@@ -112,6 +113,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
     private bool IsCut(string host, NodeId node) => Has(WitnessFaultKind.Cut, host, node)
         || (Has(WitnessFaultKind.Hang, host, node) && !Has(WitnessFaultKind.Hang, host));
 
+    /// <summary>Makes the arbiter processes, the packet filter and the nodes' links match the current faults.</summary>
     private void Apply()
     {
         var rules = "";
@@ -133,11 +135,15 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
             + $"chain out {{ type filter hook output priority 0; {rules}}}; }}'");
         foreach (var node in nodes)
         {
-            var own = _faults.Where(fault => fault.From?.Contains(node.Id) ?? true)
-                .ToLookup(fault => fault.How == WitnessFaultKind.Heuristics);
-            SetLink(node, FailingHeuristics, "/dev/null", own[true].Any());
+            var own = _faults.Where(fault => fault.From?.Contains(node.Id) ?? true).ToList();
+            var hasFailingHeuristics = own.Exists(fault => fault.How == WitnessFaultKind.Heuristics);
+            SetLink(node, FailingHeuristics, "/dev/null", hasFailingHeuristics);
             foreach (var (device, file) in _disks)
-                SetLink(node, Path.GetFileName(file), file, !own[false].Any(fault => fault.Affects(device, node.Id)));
+            {
+                var isUnreachable = own.Exists(
+                    fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(device, node.Id));
+                SetLink(node, Path.GetFileName(file), file, exists: !isUnreachable);
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ internal sealed class LogTail(string path)
 {
     private long _read;
 
-    /// <summary>The whole lines that came since the last call.</summary>
+    /// <summary>Returns the complete lines that were appended since the last call.</summary>
     public string[] ReadNew()
     {
         if (new FileInfo(path) is not { Exists: true } file || file.Length == _read) return [];

@@ -85,6 +85,7 @@ internal static class PacemakerFiles
                 continue;
             var content = $"{element.Ancestors().Attributes("id").FirstOrDefault()} {element.Name} "
                 + string.Concat(element.Attributes().Where(each => each.Name.LocalName is not ("id" or "value")));
+            // Elements with the same content are told apart by their order.
             while (!taken.Add(content)) content += "+";
             id.Value = $"lab-{Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(content)), 0, 6)}";
         }

@@ -82,9 +82,11 @@ internal static class PacemakerLimits
         Reconfigure { Change: var change } when change is not
             { Token.Ticks: 0, Votes: [], Zones: null, IsPair: null, WaitsForAll: null, Quorum: null } =>
             "the lab changes only the CIB, and not corosync.conf",
+        // The lab has Pacemaker commands for these verbs.
         Standby or Unstandby or Maintenance or Unmaintenance or MaintenanceMode or Manage or Unmanage or Move or Ban
             or Unmove or Scenarios.Config or Scenarios.Attribute or EditCluster or Reconfigure or Restart
             or LeaveCluster or ClusterStop => null,
+        // Any other verb must act only on the machines. An action that no lab supports is left to LabLimits to report.
         _ => verb.Needs.All(act => Physical.Contains(act) || LabLimits.WhyNot(act) is not null)
             ? null
             : "the lab has no command of Pacemaker for it",

@@ -10,6 +10,8 @@ namespace Ocf.Lab;
 internal sealed class PacemakerLog(string path)
 {
     private readonly LogTail _tail = new(path);
+
+    /// <summary>The state of Pacemaker's controller, such as <c>S_IDLE</c>; empty before its first transition.</summary>
     private string _state = "";
 
     public NodeSet Members { get; private set; }
@@ -23,7 +25,9 @@ internal sealed class PacemakerLog(string path)
 
     public bool HasJoined => IsCoordinator || _state == "S_NOT_DC";
 
-    /// <summary>The last transition had actions that wait for each other, and the DC has dropped them.</summary>
+    /// <summary>
+    /// Whether the coordinator (DC) has abandoned its last transition, because the actions waited for each other.
+    /// </summary>
     public bool HasGivenUp { get; private set; }
 
     /// <summary>Forgets the last incarnation.</summary>
@@ -37,20 +41,47 @@ internal sealed class PacemakerLog(string path)
 
     public void ReadNew()
     {
-        foreach (var line in _tail.ReadNew())
-            if (WordsAfter("State transition ", line) is [_, "->", var state, ..])
-            {
-                _state = state;
-                HasGivenUp = HasGivenUp && state == "S_IDLE";
-            }
-            else if (line.Contains("Transition failed: terminated", StringComparison.Ordinal)) HasGivenUp = true;
-            else if (WordsAfter("[QUORUM] This node is within the ", line) is [var kind, ..])
-                IsQuorate = kind == "primary";
-            else if (WordsAfter("[QUORUM] Members[", line) is [_, .. var ids])
-                Members = ids.Aggregate(NodeSet.Empty, (all, id) =>
-                    byte.TryParse(id, CultureInfo.InvariantCulture, out var number) ? all + new NodeId(--number) : all);
+        foreach (var line in _tail.ReadNew()) ApplyLine(line);
     }
 
-    private static string[] WordsAfter(string mark, string line) =>
-        line.IndexOf(mark, StringComparison.Ordinal) is >= 0 and var at ? line[(at + mark.Length)..].Split(' ') : [];
+    private void ApplyLine(string line)
+    {
+        if (WordsAfter("State transition ", line) is [_, "->", var state, ..])
+        {
+            _state = state;
+            HasGivenUp = HasGivenUp && state == "S_IDLE";
+        }
+        else if (line.Contains("Transition failed: terminated", StringComparison.Ordinal))
+        {
+            HasGivenUp = true;
+        }
+        else if (WordsAfter("[QUORUM] This node is within the ", line) is [var kind, ..])
+        {
+            IsQuorate = kind == "primary";
+        }
+        else if (WordsAfter("[QUORUM] Members[", line) is [_, .. var ids])
+        {
+            Members = ParseNodeIds(ids);
+        }
+    }
+
+    private static NodeSet ParseNodeIds(string[] ids)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var id in ids)
+        {
+            if (!byte.TryParse(id, CultureInfo.InvariantCulture, out var number)) continue;
+            number--; // Corosync numbers the nodes from 1.
+            nodes += new NodeId(number);
+        }
+
+        return nodes;
+    }
+
+    /// <summary>Returns the words that follow a marker in a line, or none if the line lacks the marker.</summary>
+    private static string[] WordsAfter(string mark, string line)
+    {
+        var at = line.IndexOf(mark, StringComparison.Ordinal);
+        return at >= 0 ? line[(at + mark.Length)..].Split(' ') : [];
+    }
 }

@@ -22,10 +22,7 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
         lab.Truth.Intents.Add(action, node, subject, overtakes: IsAtWork, hasLifetime: lifetime != default);
-        var speaker = action == OperatorAction.Leave
-            ? lab[node]
-            : lab.Nodes.FirstOrDefault(each => lab.Truth.OwesAnswers(each.Id))
-                ?? lab.Nodes.FirstOrDefault(each => each.Daemon != 0, lab.Nodes[0]);
+        var speaker = action == OperatorAction.Leave ? lab[node] : ChooseContactNode();
         var until = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
         Run(speaker, LineOf(action, lab[node].Name, subject) + until);
     }
@@ -45,12 +42,19 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         }
     }
 
-    private static string LineOf(SetAttribute set) =>
-        (set.Name.Scope == AttributeName.Transient
+    /// <summary>Prefers a healthy node with quorum, and then any node whose daemon runs.</summary>
+    private LabNode ChooseContactNode() =>
+        lab.Nodes.FirstOrDefault(each => lab.Truth.OwesAnswers(each.Id))
+        ?? lab.Nodes.FirstOrDefault(each => each.Daemon != 0, lab.Nodes[0]);
+
+    private static string LineOf(SetAttribute set)
+    {
+        var tool = set.Name.Scope == AttributeName.Transient
             ? $"attrd_updater --delay {(long)set.Delay.TotalMilliseconds}ms"
-            : "crm_attribute")
-        + $" --node {set.Name.Owner} --name {LabShell.Quote(set.Name.Name)} "
-        + (set.Value is { } value ? $"--update {LabShell.Quote(value)}" : "--delete");
+            : "crm_attribute";
+        var operation = set.Value is { } value ? $"--update {LabShell.Quote(value)}" : "--delete";
+        return tool + $" --node {set.Name.Owner} --name {LabShell.Quote(set.Name.Name)} " + operation;
+    }
 
     private string LineOf(OperatorAction action, string node, int subject) => action switch
     {
@@ -78,10 +82,13 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         $"crm_resource --resource {Aliases.GroupIn(lab.Deployed, lab.Cluster.Groups[index].Id)}"
         + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneEnding);
 
-    private string ResourceCommand(
-        int index) => lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id) is >= 0 and var group
-        ? GroupCommand(group)
-        : $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
+    private string ResourceCommand(int index)
+    {
+        // A resource that has the id of a group is addressed as that group, which may be a clone.
+        var group = lab.Cluster.FindGroup(lab.Cluster.Resources[index].Id);
+        if (group >= 0) return GroupCommand(group);
+        return $"crm_resource --resource {Aliases.In(lab.Deployed, lab.Cluster.Resources[index].Id)}";
+    }
 
     private void StopAll(NodeSet nodes, Action<ClientAnswer?> then)
     {
@@ -90,7 +97,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         foreach (var node in nodes)
             Run(lab[node], $"{Leave}; while [ -e {PidFile} ]; do sleep 0.2; done", _ =>
             {
-                if (--running > 0) return;
+                running--;
+                if (running > 0) return;
                 File.Delete(stopping);
                 then(new OrderAnswered(OperatorOutcome.Done, Why: ""));
             });

@@ -66,9 +66,9 @@ internal sealed class PacemakerStack
             var log = _logs[node.Index];
             var last = _lab.Truth.ReportOf(node);
             var view = ViewOf(log, up);
-            if ((view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle)
-                == (last.View?.Id, last.View?.Nodes, last.IsQuorate, last.IsIdle))
-                continue;
+            var current = (view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle);
+            var previous = (last.View?.Id, last.View?.Nodes, last.IsQuorate, last.IsIdle);
+            if (current == previous) continue;
             _lab.Truth.RecordReport(node, new NodeReport(view, log.IsQuorate, log.IsIdle));
             changed = true;
         }
@@ -81,8 +81,10 @@ internal sealed class PacemakerStack
     {
         var elected = (log.Members & up).Where(each => _logs[each.Index].IsCoordinator);
         if (!log.HasJoined || elected.Count != 1) return null;
-        Member[] members = [new(elected.Lowest, Incarnation: 0, Born: 0), .. (log.Members - elected).Select(
-            it => new Member(it, Incarnation: 0, Born: 0))];
+        var coordinator = new Member(elected.Lowest, Incarnation: 0, Born: 0);
+        var others = (log.Members - elected).Select(it => new Member(it, Incarnation: 0, Born: 0));
+        Member[] members = [coordinator, .. others];
+        // Corosync's log gives no epoch here, so the set of members serves as the view's number.
         return new View(new ViewId(log.Members.Bits, elected.Lowest), members, new ulong[_logs.Length]);
     }
 }

@@ -24,7 +24,10 @@ internal sealed class RecordedRun
     private readonly List<RecordedOutage> _outages = [];
     private readonly List<RecordedRest> _rests = [];
     private readonly Dictionary<string, double> _downSince = [];
+
+    /// <summary>For the line of each step, how many verbs that step has carried out.</summary>
     private readonly Dictionary<int, int> _runs = [];
+
     private string? _unfinished;
     private bool _isStopped;
 
@@ -60,6 +63,7 @@ internal sealed class RecordedRun
         if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled))) NoteRest(line: 0, run: 0, verb: "");
     }
 
+    /// <summary>Runs the lab until the condition holds. Returns false if the run failed or reached its limit.</summary>
     private bool RunUntil(Func<bool> isDone)
     {
         _lab.Loop.Run(
@@ -82,6 +86,7 @@ internal sealed class RecordedRun
         _lab.Truth.Observed();
     }
 
+    /// <summary>Records the state of the cluster just before a step acts, if the cluster is at rest.</summary>
     private void OnDecided(Decision decision)
     {
         if (decision.Verb.Kind.Role == VerbRole.Course) return;
@@ -90,23 +95,26 @@ internal sealed class RecordedRun
         if (_lab.Rest.Duration >= ShortestRest) NoteRest(line, _runs[line], decision.Verb.Kind.Name);
     }
 
-    private void NoteRest(int line, int run, string verb) => _rests.Add(new RecordedRest(
-        Now, line, run, verb, LabClusterFile.Write(_lab.Deployed),
-        [
-            .. from resource in _lab.Cluster.Resources
-               from node in _lab.Nodes
-               where _lab.Truth.ActiveOn(resource.Index).Contains(node.Id)
-               select new RecordedInstance(
-                   resource.Id, node.Name, _lab.Truth.PromotedOn(resource.Index).Contains(node.Id)),
-        ],
-        [
-            .. from node in _lab.Nodes
-               let view = _lab.Truth.ViewOf(node.Id)
-               where view is not null && view.Coordinator == node.Id
-               select new RecordedView(
-                   [.. view.Nodes.Select(_lab.Cluster.NameOf)], _lab.Truth.Quorate(node.Id),
-                   _lab.Pacemaker?.HasGivenUp(node.Id) == true),
-        ]));
+    private void NoteRest(int line, int run, string verb)
+    {
+        var at = Now;
+        var clusterFile = LabClusterFile.Write(_lab.Deployed);
+        var placement =
+            from resource in _lab.Cluster.Resources
+            from node in _lab.Nodes
+            where _lab.Truth.ActiveOn(resource.Index).Contains(node.Id)
+            select new RecordedInstance(
+                resource.Id, node.Name, _lab.Truth.PromotedOn(resource.Index).Contains(node.Id));
+        // Each partition is recorded once, as its coordinator sees it.
+        var views =
+            from node in _lab.Nodes
+            let view = _lab.Truth.ViewOf(node.Id)
+            where view is not null && view.Coordinator == node.Id
+            select new RecordedView(
+                [.. view.Nodes.Select(_lab.Cluster.NameOf)], _lab.Truth.Quorate(node.Id),
+                _lab.Pacemaker?.HasGivenUp(node.Id) == true);
+        _rests.Add(new RecordedRest(at, line, run, verb, clusterFile, [.. placement], [.. views]));
+    }
 
     private void Report(NodeId? node, Happening what)
     {

@@ -36,7 +36,9 @@ internal sealed record RecordedRest(
     double At, int Line, int Run, string Verb, string ClusterFile, IReadOnlyList<RecordedInstance> Placement,
     IReadOnlyList<RecordedView> Views);
 
+/// <summary>The view of one partition of a cluster at rest.</summary>
 /// <param name="HasGivenUp">Pacemaker has logged that its last transition failed.</param>
 internal sealed record RecordedView(IReadOnlyList<string> Members, bool IsQuorate, bool HasGivenUp);
 
+/// <summary>An active instance of a resource in a cluster at rest.</summary>
 internal sealed record RecordedInstance(string Resource, string Node, bool IsPromoted);

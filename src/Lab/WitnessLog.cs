@@ -1,6 +1,6 @@
 namespace Ocf.Lab;
 
-/// <summary>One line of the witness log.</summary>
+/// <summary>One line of the log of agent actions.</summary>
 /// <param name="Outcome"><c>begins</c>, an exit code, or how the scenario broke the action.</param>
 internal sealed record WitnessEntry(string Node, string Resource, string Action, string Outcome);
 
@@ -12,7 +12,7 @@ internal sealed class WitnessLog(string path)
 {
     private readonly LogTail _tail = new(path);
 
-    /// <summary>The whole lines that came since the last call.</summary>
+    /// <summary>Returns the entries that were appended since the last call.</summary>
     public IReadOnlyList<WitnessEntry> ReadNew()
     {
         var entries = new List<WitnessEntry>();
