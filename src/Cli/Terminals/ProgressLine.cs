@@ -16,6 +16,7 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _lock = new();
+
     /// <summary>On a terminal, the earliest time of the next redraw. In a file, the time of the last line.</summary>
     private TimeSpan _next;
 

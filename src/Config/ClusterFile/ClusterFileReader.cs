@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A node's own <c>cluster.yaml</c>.</summary>
+/// <summary>The parsed content of a node's <c>cluster.yaml</c>.</summary>
 /// <param name="KeyFile">
 /// The path of the file with the nodes' shared key, exactly as written in the cluster file.
 /// </param>
@@ -21,7 +21,7 @@ public static class ClusterFileReader
         FileReader.Read(bytes, fileName, ReadFile);
 
     /// <summary>
-    /// Whether a file is meant to be a <c>cluster.yaml</c>, however many errors it has, and not a scenario.
+    /// Returns whether a file looks like a <c>cluster.yaml</c> rather than a scenario. It need not be valid.
     /// </summary>
     public static bool IsMeant(ReadOnlySpan<byte> bytes)
     {
@@ -35,17 +35,20 @@ public static class ClusterFileReader
     /// <summary>
     /// Reads the cluster that a scenario defines inline. Returns null if there is none, or if it has errors.
     /// </summary>
-    public static ClusterConfiguration? ReadOfScenario(ReadOnlySpan<byte> bytes) => FileReader.Read(
-        bytes, fileName: "", static (root, values) =>
-            root is YamlMapping file && file.Find("name") is YamlScalar name
-            && values.Mapping(file.Find("cluster"), "'cluster'") is { } cluster
-                ? new ClusterReader(values, added: []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration
-                : null).Value;
+    public static ClusterConfiguration? ReadOfScenario(ReadOnlySpan<byte> bytes) =>
+        FileReader.Read(bytes, fileName: "", ReadScenarioCluster).Value;
 
     /// <summary>
     /// Returns whether a top-level key is an extension key, which only holds YAML anchors, as in a Compose file.
     /// </summary>
     internal static bool IsExtension(string key) => key.StartsWith("x-", StringComparison.Ordinal);
+
+    private static ClusterConfiguration? ReadScenarioCluster(YamlNode root, ValueReader values)
+    {
+        if (root is not YamlMapping file || file.Find("name") is not YamlScalar name) return null;
+        if (values.Mapping(file.Find("cluster"), "'cluster'") is not { } cluster) return null;
+        return new ClusterReader(values, added: []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration;
+    }
 
     private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
     {
@@ -75,6 +78,7 @@ public static class ClusterFileReader
     {
         if (values.Mapping(root, "the file") is not { } file) return null;
         var local = ReadLocalKeys(values, file, isKeyNeeded: true);
+        // Only check that the name is present. ClusterReader reads its value.
         file.Require("name");
         var parts = new ClusterReader(values, added: []).Read(file, defaultName: "", addressesNeeded: true);
         return parts is null

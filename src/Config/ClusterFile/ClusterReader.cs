@@ -25,7 +25,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
 {
     /// <summary>
     /// Reads the cluster. Returns null if it has no usable nodes, because every reference to a node would then be
-    /// reported as unknown.
+    /// reported as unknown. <paramref name="addressesNeeded"/> is true for the file of a real node, and false for a
+    /// scenario.
     /// </summary>
     public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
     {
@@ -50,7 +51,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var topology = new TopologyReader(values, names, devices).Read(cluster.Get("fencing-topology"));
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoad);
-        var components = cluster.Get("components");
+        var components = cluster.Get("components"); // Requested before Finish, but parsed after it, like the tickets.
         var tickets = cluster.Get("tickets");
         var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
         cluster.MarkUnsupported("dlm");
@@ -112,11 +113,9 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 (cluster.Mapping.Find("properties") ?? cluster.Mapping).Place, Codes.Contradiction,
                 "'shutdown-lock' and 'multiple-active: stop_only' need quorum to keep their locks; remove them, or "
                 + "choose another 'no-quorum-policy' than 'ignore'");
-        sets.ReadTags(
-            cluster.Get("tags"), [
-                .. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id)),
-                .. groups.Select(each => each.Instance?.Owner.Id).OfType<string>(),
-            ]);
+        var resourceIds = groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id));
+        var uniqueCloneIds = groups.Select(each => each.Instance?.Owner.Id).OfType<string>();
+        sets.ReadTags(cluster.Get("tags"), [.. resourceIds, .. uniqueCloneIds]);
         var constraints = new ConstraintsReader(values, new GroupIndex(groups), sets, names, resources.Admitted);
         constraints.Read(cluster.Get("constraints"));
         return (groups, constraints);
@@ -132,6 +131,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 "a remote node works only for members with quorum; choose another 'no-quorum-policy' than 'ignore'");
     }
 
+    /// <summary>Returns an array indexed by node number. Unused numbers get <paramref name="gap"/>.</summary>
     private static T[] ByNumber<T>(NodeSet ids, IReadOnlyList<NodeEntry> nodes, Func<NodeEntry, T> select, T gap)
     {
         var all = new T[ids.IndexLimit];

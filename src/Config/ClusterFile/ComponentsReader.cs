@@ -33,6 +33,10 @@ internal sealed class ComponentsReader(
         return [.. _named.Values];
     }
 
+    /// <summary>
+    /// Resolves the component that the file names for a role. A name that is not built in is loaded as a plug-in, if
+    /// plug-ins are configured. Returns null if there is no such component.
+    /// </summary>
     private ComponentKind? Find(YamlScalar role, YamlNode node)
     {
         var kinds = Composition.Kinds.Concat(added).Where(kind => kind.Role == role.Value).ToList();

@@ -20,6 +20,8 @@ internal sealed class ConstraintsReader(
     private readonly List<TicketConstraint> _tickets = [];
     private readonly List<ColocationConstraint> _colocations = [];
     private readonly List<OrderConstraint> _orders = [];
+
+    // The position in the file of each order and each colocation, at the same index as in the lists above.
     private readonly List<Place> _places = [];
     private readonly List<Place> _colocationPlaces = [];
 
@@ -62,8 +64,8 @@ internal sealed class ConstraintsReader(
     public void ReportConflicts(ClusterConfiguration cluster)
     {
         if (values.Diagnostics.HasErrors || ConstraintConflict.In(cluster) is not { Count: > 0 } found) return;
-        var places = _orders.Select(ConstraintConflict.NameOf).Concat(_colocations.Select(ConstraintConflict.NameOf))
-            .Zip(_places.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
+        var names = _orders.Select(ConstraintConflict.NameOf).Concat(_colocations.Select(ConstraintConflict.NameOf));
+        var places = names.Zip(_places.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
         foreach (var each in found.Take(Diagnostics.MaxReported))
             values.Diagnostics.Warning(
                 places[each.Constraint].First(), each.IsCertain ? Codes.Unsatisfiable : Codes.Conflicting,
@@ -105,23 +107,27 @@ internal sealed class ConstraintsReader(
 
         var dependents = _subjects.ReadRelated(text, parts[0], Subject.WordsOfRoles);
         var primaries = _subjects.ReadRelated(text, parts[1], Subject.WordsOfRoles);
-        // A colocation with each instance would draw all instances to one node.
+        // A positive colocation with every instance of a globally unique clone would pull them all onto one node.
         if (score > 0 && primaries.Exists(each => each.Whole is null) && _subjects.CloneIn(parts[1][^1]) is { } clone)
             _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
         foreach (var (place, dependent) in dependents.Index())
-        // Within one set, each resource is colocated with those listed before it.
-        foreach (var primary in IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries)
         {
-            if (dependent.Id == primary.Id)
-                values.Diagnostics.Error(
-                    text.Place,
-                    Codes.Contradiction,
-                    $"'{primary.Id}' cannot depend on its own place; name another resource");
-            var isDefault = influence == true && groups.IsCritical(dependent.Id);
-            _colocationPlaces.Add(text.Place);
-            _colocations.Add(new ColocationConstraint(
-                $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
-                attribute, isDefault ? null : influence, Sets: []));
+            // If both sides name the same set, each resource is colocated with those listed before it.
+            var partners = IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries;
+            foreach (var primary in partners)
+            {
+                if (dependent.Id == primary.Id)
+                    values.Diagnostics.Error(
+                        text.Place,
+                        Codes.Contradiction,
+                        $"'{primary.Id}' cannot depend on its own place; name another resource");
+                // A critical resource has influence by default, so an explicit 'true' is not stored for it.
+                var isDefault = influence == true && groups.IsCritical(dependent.Id);
+                _colocationPlaces.Add(text.Place);
+                _colocations.Add(new ColocationConstraint(
+                    $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
+                    attribute, isDefault ? null : influence, Sets: []));
+            }
         }
     }
 
@@ -141,7 +147,9 @@ internal sealed class ConstraintsReader(
             return;
         }
 
-        if (!needsAll || parts[0] is [_, "or", _, ..] or [_, _, "or", _, ..])
+        // The first step may be "a or b", or with an action, "promote a or promote b".
+        var hasAlternatives = parts[0] is [_, "or", _, ..] or [_, _, "or", _, ..];
+        if (!needsAll || hasAlternatives)
         {
             ReadOrderAfterAny(text, parts, kind, isSymmetrical);
             return;
@@ -149,6 +157,7 @@ internal sealed class ConstraintsReader(
 
         var steps = parts.Select(part => _subjects.ReadRelated(text, part, Actions)).Where(set => set.Count > 0)
             .ToList();
+        // Order every resource of a step before every resource of the next step.
         foreach (var (earlier, later) in steps.Zip(steps.Skip(1)))
         foreach (var first in earlier)
         foreach (var then in later)
@@ -203,6 +212,7 @@ internal sealed class ConstraintsReader(
     private static string[][] Split(YamlScalar text, string word) =>
         Split(text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries), word);
 
+    /// <summary>Splits the words at each occurrence of a keyword, such as "then", and drops the keyword.</summary>
     private static string[][] Split(string[] words, string word)
     {
         var parts = new List<List<string>> { new() };
@@ -215,11 +225,13 @@ internal sealed class ConstraintsReader(
     private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
 
     /// <summary>
-    /// Reports an error for a cycle of orders. Its resources would never start, not even with an 'or'.
+    /// Reports an error if the orders form a cycle, because its resources would never start. An order with 'or' counts
+    /// too.
     /// </summary>
     private void RefuseCycles()
     {
-        if (OrderCycles.FindFirst(_orders) is not (>= 0 and var at)) return;
+        var at = OrderCycles.FindFirst(_orders);
+        if (at < 0) return;
         values.Diagnostics.Error(
             _places[at],
             Codes.Contradiction,

@@ -13,13 +13,18 @@ internal sealed class DatabaseText(ValueReader values, NodeNames nodes, YamlMapp
     /// <summary>
     /// Makes a resource with the database agent a promotable clone, and returns any other item unchanged.
     /// </summary>
-    public static YamlNode Complete(YamlNode item) => item is YamlMapping resource
-        && resource.TextOf("agent") == DatabaseSettings.Agent && resource.Find("clone") is var clone
-        && (clone is null || (clone is YamlMapping options && options.Find("promotable") is null))
-            ? resource.Put("clone", "promotable", "true")
-            : item;
+    public static YamlNode Complete(YamlNode item)
+    {
+        if (item is not YamlMapping definition || definition.TextOf("agent") != DatabaseSettings.Agent) return item;
+        var clone = definition.Find("clone");
+        var lacksPromotable = clone is null || (clone is YamlMapping options && options.Find("promotable") is null);
+        return lacksPromotable ? definition.Put("clone", "promotable", "true") : item;
+    }
 
-    /// <summary>Checks the group, and keeps it off the nodes that hold no copy.</summary>
+    /// <summary>
+    /// Validates a group that contains a database, and returns it banned from the nodes that hold no copy. Any other
+    /// group is returned unchanged.
+    /// </summary>
     public ResourceGroup Read(ResourceGroup group)
     {
         if (group.Members.FirstOrDefault(each => each.IsDatabase) is not { } database) return group;
@@ -43,6 +48,7 @@ internal sealed class DatabaseText(ValueReader values, NodeNames nodes, YamlMapp
                 Refuse("params", $"remote node '{name}' cannot hold a copy of a database; name only members");
 
         var holders = nodes.Ids.Where(node => !nodes.IsRemote(node) && settings.Admits(nodes.NameOf(node)));
+        // The lookup reports an error for each unknown name.
         foreach (var name in settings.NeverSyncNames) nodes.Find(name, PlaceOf(DatabaseSettings.NeverSyncKey));
         if (settings.Mode == ReplicationMode.Strict && holders.Count < 2)
             Refuse("params", $"with one copy, a strict '{database.Id}' would never commit; add a node, or write "
@@ -51,6 +57,7 @@ internal sealed class DatabaseText(ValueReader values, NodeNames nodes, YamlMapp
             && holders.Where(node => !settings.IsNeverSync(nodes.NameOf(node))).Count < 2)
             Refuse("params", $"a strict '{database.Id}' needs two copies that may be synchronous; name fewer in "
                 + $"'{DatabaseSettings.NeverSyncKey}'");
+
         var scores = group.Scores.ToArray();
         foreach (var node in nodes.Ids - holders) scores[node.Index] = Score.MinusInfinity;
         return group with { Scores = scores };

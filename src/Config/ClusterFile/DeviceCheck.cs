@@ -4,8 +4,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Finds settings of fence devices that would not do what they seem to. These are warnings, because a cluster that runs
-/// with such a file must go on running.
+/// Warns of fence device settings that would not have their apparent effect. They are not errors, because a cluster
+/// that already runs with such a file must keep running.
 /// </summary>
 internal static class DeviceCheck
 {
@@ -30,10 +30,16 @@ internal static class DeviceCheck
     private static IEnumerable<FencingLevel> LevelsWith(FencingDevice device, ClusterConfiguration cluster)
     {
         foreach (var node in device.Targets)
-        foreach (var level in cluster.LevelsOf(node).Where(each => each.Devices.Contains(device)))
-            yield return level;
+        {
+            foreach (var level in cluster.LevelsOf(node).Where(each => each.Devices.Contains(device)))
+                yield return level;
+        }
     }
 
+    /// <summary>
+    /// Checks how the device finds each node's plug (outlet). Each warning is a sentence that lacks the device's id as
+    /// its subject.
+    /// </summary>
     private static IEnumerable<string> OfPlugs(FencingDevice device, string[] nodes)
     {
         var parameters = new FenceParameters(device);
@@ -55,6 +61,7 @@ internal static class DeviceCheck
             yield return "sends the same 'nodename' for several nodes; remove it, or limit 'targets' to one node";
     }
 
+    /// <summary>Checks that the device can really fence in the levels that use it.</summary>
     private static IEnumerable<string> OfLevels(
         FencingDevice device, FencingLevel[] levels, ClusterConfiguration cluster)
     {
@@ -64,9 +71,13 @@ internal static class DeviceCheck
         if (!device.LeavesPower && FencingScopes.Of(device.Agent) != FencingScope.Power)
             yield return
                 $"has 'cuts: power', but {device.Agent} leaves a node and its addresses running; remove 'cuts'";
-        if (levels.Select(level => agent.OffStep(level.IsSharedBy(device)).Refusal ?? cluster.WhyNoReset(level)
-                ?? (device.IsHeuristic ? AgentScopes.WhyTooLittle(cluster, level) : null))
-            .FirstOrDefault(why => why is not null) is { } refusal)
+        if (levels.Select(WhyUnconfirmed).FirstOrDefault(why => why is not null) is { } refusal)
             yield return $"confirms no fencing: {refusal}";
+
+        // Returns why the level could never confirm that its node is fenced, or null if it can.
+        string? WhyUnconfirmed(FencingLevel level) =>
+            agent.OffStep(level.IsSharedBy(device)).Refusal
+            ?? cluster.WhyNoReset(level)
+            ?? (device.IsHeuristic ? AgentScopes.WhyTooLittle(cluster, level) : null);
     }
 }

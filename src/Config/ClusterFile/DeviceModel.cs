@@ -1,6 +1,7 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A simulated power switch: how long it takes to cut the power.</summary>
+/// <summary>The timing and reliability of a simulated power switch.</summary>
+/// <param name="OffTakes">How long the device needs to cut the power.</param>
 public sealed record DeviceModel(SpanDistribution OffTakes)
 {
     /// <summary>
@@ -8,6 +9,6 @@ public sealed record DeviceModel(SpanDistribution OffTakes)
     /// </summary>
     public SpanDistribution? StatusTakes { get; init; }
 
-    /// <summary>How often it answers with an error.</summary>
+    /// <summary>The probability that the device answers with an error.</summary>
     public Probability Fails { get; init; }
 }

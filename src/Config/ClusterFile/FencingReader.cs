@@ -67,7 +67,8 @@ internal sealed class FencingReader(
         var parameters = ParameterText.Read(values, device.Get("params"));
         var model = ReadModel(values, device);
         var timeout = values.Time(device.Get("timeout"), "'timeout'", properties.FencingTimeout);
-        if (agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent && agentNode is not null)
+        var isWatchdogBased = agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
+        if (isWatchdogBased && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
         var delays = ReadDelays(device, "delay");
         var targetDelays = ReadDelays(device, "target-delay");
@@ -76,12 +77,12 @@ internal sealed class FencingReader(
         device.MarkUnsupported("on-takes");
         device.Finish();
         var index = _devices.Count;
+        // Record whether the file spells out the default 'cuts: power', because that overrules the agent's meta-data.
+        var isExplicitPower = cutsNode is not null && cuts == FencingScope.Power && cuts == defaultScope;
         var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {
             Cuts = cuts,
-            Origin = cutsNode is not null && cuts == FencingScope.Power && cuts == defaultScope
-                ? ScopeOrigin.ExplicitPower
-                : ScopeOrigin.Configured,
+            Origin = isExplicitPower ? ScopeOrigin.ExplicitPower : ScopeOrigin.Configured,
             Reboots = reboots,
             Resources = resources,
             TargetDelays = targetDelays,
@@ -90,6 +91,7 @@ internal sealed class FencingReader(
         _devices.Add(new DeviceEntry(read, model));
     }
 
+    /// <summary>Reads <c>action</c>, and returns whether the device reboots a node instead of leaving it off.</summary>
     private bool ReadAction(YamlNode? node, string agent, FencingScope cuts)
     {
         var reboots = values.Word(node, "'action'", false, ("off", false), ("reboot", true));
@@ -125,15 +127,24 @@ internal sealed class FencingReader(
                 place, Codes.OutOfBounds,
                 $"the 'timeout' of a watchdog must be at least {WatchdogTimes.LeastTokens} times 'token', that is "
                 + TimeText.Write(least));
-        else if (agent == FencingDevice.WatchdogAgent && quorum.Witness is { } witness
-            && WatchdogTimes.LeastWith(witness, timing) is var needed && timeout < needed)
-            values.Diagnostics.Warning(
-                place, Codes.OutOfBounds,
-                "this watchdog may reset both sides of a split before one has the vote; raise its 'timeout' to "
-                + TimeText.Write(needed) + (needed == WatchdogTimes.LeastToOutlast(witness, timing)
-                    ? $", or lower that of the quorum '{(quorum.Disk is null ? "device" : "disk")}', which is "
-                        + TimeText.Write(witness.Timeout)
-                    : ""));
+        else if (agent == FencingDevice.WatchdogAgent && quorum.Witness is { } witness)
+            CheckWatchdogWithWitness(place, timeout, witness);
+    }
+
+    /// <summary>Warns if the watchdog could reset a node while that is still waiting for the witness's vote.</summary>
+    private void CheckWatchdogWithWitness(Place place, TimeSpan timeout, WitnessOptions witness)
+    {
+        var needed = WatchdogTimes.LeastWith(witness, timing);
+        if (timeout >= needed) return;
+        // If the witness's own timeout determines the minimum, lowering that timeout helps too.
+        var alternative = needed == WatchdogTimes.LeastToOutlast(witness, timing)
+            ? $", or lower that of the quorum '{(quorum.Disk is null ? "device" : "disk")}', which is "
+                + TimeText.Write(witness.Timeout)
+            : "";
+        values.Diagnostics.Warning(
+            place, Codes.OutOfBounds,
+            "this watchdog may reset both sides of a split before one has the vote; raise its 'timeout' to "
+            + TimeText.Write(needed) + alternative);
     }
 
     private string ReadId(MappingReader device)
@@ -150,10 +161,10 @@ internal sealed class FencingReader(
     {
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         if (values.RejectUnsupported(node, "a fencing agent", "sim:watchdog")) return "";
-        var known = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage" or "sim:unfencing"
-            || (agent.Value.StartsWith("fence_", StringComparison.Ordinal)
-            && Names.Check(agent.Value, what: "") is null);
-        if (!known)
+        var isSimulated = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage" or "sim:unfencing";
+        var isRealAgent = agent.Value.StartsWith("fence_", StringComparison.Ordinal)
+            && Names.Check(agent.Value, what: "") is null;
+        if (!isSimulated && !isRealAgent)
             values.Diagnostics.Error(
                 agent.Place,
                 Codes.UnknownWord,
@@ -173,6 +184,7 @@ internal sealed class FencingReader(
         return targets;
     }
 
+    /// <summary>Reads a mapping from node names to delays into an array that is indexed by node number.</summary>
     private TimeSpan[] ReadDelays(MappingReader device, string name)
     {
         var delays = new TimeSpan[nodes.Ids.IndexLimit];
@@ -180,6 +192,7 @@ internal sealed class FencingReader(
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
             if (nodes.Find(key.Value, key.Place) is not { } found) continue;
+            // A range such as 1s..2s, or a distribution with parentheses, would be a random time.
             if (value is YamlScalar scalar && (scalar.Value.Contains("..") || scalar.Value.Contains('(')))
                 values.Diagnostics.Error(
                     value.Place,

@@ -24,9 +24,10 @@ internal sealed class GroupIndex(IReadOnlyList<ResourceGroup> groups)
 
     public ResourceGroup? Find(string id) => _byId[id].FirstOrDefault(group => group.Id == id);
 
-    /// <summary>The groups with that id or that member, in the order of the file.</summary>
+    /// <summary>Returns the groups that have this id or a member with it, in the order of the file.</summary>
     public IEnumerable<ResourceGroup> With(string id) => _byId[id];
 
+    /// <summary>Returns the ids of the instances of a globally unique clone or bundle, or else the id itself.</summary>
     public IEnumerable<string> InstancesOrItself(string id) => _instances[id].DefaultIfEmpty(id);
 
     /// <summary>

@@ -4,7 +4,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads a location: <c>vip if pingd lt 1</c> by a rule, or <c>promoted db on alice</c> for a node.</summary>
+/// <summary>
+/// Reads a location constraint, which names either a node (<c>promoted db on alice</c>) or a rule
+/// (<c>vip if pingd lt 1</c>).
+/// </summary>
 internal sealed class LocationReader(ValueReader values, GroupIndex groups, SubjectReader subjects, NodeNames nodes)
 {
     public static LocationConstraint On(Subject subject, string node, int score, string discovery) =>
@@ -14,7 +17,8 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
     {
         var given = constraint.Get("score");
         var attribute = constraint.Get("score-attribute");
-        if (given is null == attribute is null)
+        var hasExactlyOneScore = (given is null) != (attribute is null);
+        if (!hasExactlyOneScore)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
         var score = ScoreText.Read(values, given, "'score'", otherwise: 0);
@@ -60,20 +64,23 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
     /// </summary>
     private void CheckDiscovery(List<LocationConstraint> read, Place place)
     {
-        var first = read[0];
-        var id = read[0].Resources[0];
+        if (FindDiscoveryError(read) is { } error) values.Diagnostics.Error(place, Codes.Contradiction, error);
+    }
+
+    private string? FindDiscoveryError(List<LocationConstraint> constraints)
+    {
+        var first = constraints[0];
+        var id = first.Resources[0];
         var rule = first.Rules.SingleOrDefault();
-        var wrong = first.Role > Role.Started
-            ? "'resource-discovery' is about all roles; remove the role"
-            : rule is not null && !FixedFacts.Decide(rule)
-            ? $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "
-                + "for '#uname' and '#kind' only, or write 'A on NODE'"
-            : read.Find(each => groups.Find(each.Resources[0]) is null) is { } part
-            ? $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'"
-            : first.Discovery == LocationConstraint.Never && (rule?.Score ?? first.Score) > Score.MinusInfinity
-            ? $"{first.Node ?? "a node"} could start '{id}' and would not find it again, so it could run twice; "
-                + "write 'score: -INFINITY', or remove 'resource-discovery'"
-            : null;
-        if (wrong is not null) values.Diagnostics.Error(place, Codes.Contradiction, wrong);
+        if (first.Role > Role.Started) return "'resource-discovery' is about all roles; remove the role";
+        if (rule is not null && !FixedFacts.Decide(rule))
+            return $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "
+                + "for '#uname' and '#kind' only, or write 'A on NODE'";
+        if (constraints.Find(each => groups.Find(each.Resources[0]) is null) is { } part)
+            return $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'";
+        if (first.Discovery == LocationConstraint.Never && (rule?.Score ?? first.Score) > Score.MinusInfinity)
+            return $"{first.Node ?? "a node"} could start '{id}' and would not find it again, so it could run twice; "
+                + "write 'score: -INFINITY', or remove 'resource-discovery'";
+        return null;
     }
 }

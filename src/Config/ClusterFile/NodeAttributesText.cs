@@ -10,15 +10,18 @@ internal static class NodeAttributesText
         if (values.Mapping(node, "'attributes'") is not { } mapping) return [];
         var attributes = new List<KeyValuePair<string, string>>();
         foreach (var (key, value) in mapping.Mapping.Entries)
+        {
             if (Check(owner, key.Value) is { } wrong) values.Diagnostics.Error(key.Place, Codes.BadName, wrong);
             else if (values.Scalar(value, $"attribute '{key.Value}'") is { } text)
                 attributes.Add(KeyValuePair.Create(key.Value, text.Value));
+        }
+
         return attributes;
     }
 
-    /// <summary>Why a cluster file cannot give the node that attribute; null if it can.</summary>
-    public static string? Check(string owner, string name) => new AttributeName(AttributeName.Permanent, owner, name)
-        switch
+    /// <summary>Returns why a cluster file may not set this attribute on the node, or null if it may.</summary>
+    public static string? Check(string owner, string name) =>
+        new AttributeName(AttributeName.Permanent, owner, name) switch
         {
             { IsValid: false } => $"'{name}' cannot be an attribute's name: use a short one without '/'",
             { Name: "standby" or "maintenance" } => $"'{name}' is a command; remove it, and run 'ocf node {name}'",

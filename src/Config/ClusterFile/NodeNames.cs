@@ -3,9 +3,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Finds nodes by their names.</summary>
+/// <summary>Looks up the nodes of a cluster file by name while the rest of the file is being read.</summary>
 internal sealed class NodeNames(IReadOnlyList<NodeEntry> nodes, Diagnostics diagnostics)
 {
+    private const int MaxNamesInHint = 10;
+
     public int Count => nodes.Count;
 
     public NodeSet Ids { get; } = nodes.Aggregate(NodeSet.Empty, (ids, node) => ids + node.Id);
@@ -39,6 +41,8 @@ internal sealed class NodeNames(IReadOnlyList<NodeEntry> nodes, Diagnostics diag
     public string Hint(string name)
     {
         var hint = Suggestion.For(name, All);
-        return hint != "" ? hint : $" The nodes are {string.Join(", ", All.Take(10))}{(Count > 10 ? ", ..." : "")}.";
+        if (hint != "") return hint;
+        var ellipsis = Count > MaxNamesInHint ? ", ..." : "";
+        return $" The nodes are {string.Join(", ", All.Take(MaxNamesInHint))}{ellipsis}.";
     }
 }

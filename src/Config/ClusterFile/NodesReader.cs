@@ -35,6 +35,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
 {
     private bool _addressesNeeded;
 
+    /// <summary>Returns the nodes, or null if there is no usable list of them.</summary>
     public IReadOnlyList<NodeEntry>? Read(YamlNode? nodes, bool addressesNeeded)
     {
         _addressesNeeded = addressesNeeded;
@@ -42,15 +43,17 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var entries = nodes switch
         {
             YamlSequence list => ReadList(list),
+            // If 'count' is itself a mapping, it is a node that has this name.
             YamlMapping mapping when mapping.Find("count") is { } count and not YamlMapping =>
                 ReadCount(mapping, count),
             YamlMapping mapping => ReadMapping(mapping),
             _ => null,
         };
+        // ReadCount has already reported the invalid count.
         if (entries is null && nodes is YamlMapping) return null;
-        // Every node was already rejected with an error of its own.
-        if (entries is [] && nodes is YamlMapping { Entries.Count: > 0 } or YamlSequence { Items.Count: > 0 })
-            return null;
+        // If nodes are listed but none was read, each was already rejected with an error of its own.
+        var listsNodes = nodes is YamlMapping { Entries.Count: > 0 } or YamlSequence { Items.Count: > 0 };
+        if (entries is [] && listsNodes) return null;
         if (entries is null)
             values.Diagnostics.Error(
                 nodes.Place,
@@ -81,7 +84,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     private List<NodeEntry>? ReadCount(YamlMapping mapping, YamlNode countNode)
     {
         var reader = new MappingReader(mapping, "'nodes'", values.Diagnostics);
-        reader.Get("count");
+        reader.Get("count"); // Marks the key as known.
         var count = values.Number(countNode, "'count'", otherwise: 0, least: 1, NodeSet.Capacity);
         var pattern = "n{i}";
         if (values.Scalar(reader.Get("name"), "'name'") is { } given)
@@ -156,6 +159,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         return new ClockModel(offset, drift);
     }
 
+    /// <summary>Reports invalid or duplicate names, numbers and addresses, and returns the entries unchanged.</summary>
     private List<NodeEntry> Check(List<NodeEntry> entries)
     {
         var seen = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
@@ -179,11 +183,12 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
                     entry.Place,
                     Codes.MissingKey,
                     $"node '{entry.Name}' lacks its address; write {entry.Name}: {{address: 10.0.0.1}}");
+            // Normalise IP addresses, so that two spellings of the same address are equal.
             string[] own = [.. entry.Addresses.Select(text => AddressText.Parse(text)?.ToString() ?? text)];
             if (own.Distinct().Count() < own.Length)
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the same address in two networks");
-            else if (!own.All(address => addresses.Add($"{address} {entry.Port}")))
+            else if (!TryReserveEndpoints(own, entry.Port))
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the address and port of another node");
         }
@@ -192,5 +197,8 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
             values.Diagnostics.Error(
                 entries[0].Place, Codes.BadCluster, "no node has a vote, so there is never quorum");
         return entries;
+
+        // Records a node's endpoints as used. Returns false at the first one that is in use already.
+        bool TryReserveEndpoints(string[] hosts, int port) => hosts.All(address => addresses.Add($"{address} {port}"));
     }
 }

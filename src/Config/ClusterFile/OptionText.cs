@@ -6,7 +6,9 @@ namespace Ocf.Scenarios;
 /// <summary>Reads and writes the options that <see cref="ResourceOptions"/> declares.</summary>
 internal static class OptionText
 {
-    /// <param name="owner">Supplies the values of the options that the mapping lacks.</param>
+    /// <summary>
+    /// Returns a copy of <paramref name="owner"/> in which the options that the mapping contains are replaced.
+    /// </summary>
     public static TOwner Read<TOwner>(
         this OptionTable<TOwner> table, ValueReader values, MappingReader? mapping, TOwner owner)
     {
@@ -16,9 +18,10 @@ internal static class OptionText
         return owner;
     }
 
-    /// <param name="baseline">
-    /// The values that a reader assumes for omitted options, if not the table's defaults.
-    /// </param>
+    /// <summary>
+    /// Writes the options of <paramref name="owner"/> that differ from <paramref name="baseline"/>, which defaults to
+    /// the table's defaults. A reader must assume the same baseline for omitted options.
+    /// </summary>
     public static MappingBuilder AddOptions<TOwner>(
         this MappingBuilder text, OptionTable<TOwner> table, TOwner owner, TOwner? baseline = null)
         where TOwner : class
@@ -42,8 +45,10 @@ internal static class OptionText
             TextType => values.Scalar(node, where)?.Value ?? otherwise,
             ScoreType => ScoreText.Read(values, node, where, (int)otherwise),
             NumberType(var least, var most) => values.Number(node, where, (int)otherwise, least, most),
+            // The model stores "no limit" as zero.
             LimitType when node is YamlScalar { Value: "INFINITY" } => 0,
             LimitType => values.Number(node, where, (int)otherwise, least: 0, Score.Infinity),
+            // Any duration other than the timeout of an action may be zero.
             DurationType span => values.Time(node, where, (TimeSpan)otherwise, zeroAllowed: span.TimeoutOf is []),
             IChoiceType choice when node is YamlScalar word && Find(choice, word.Value) is { } value => value,
             IChoiceType choice => values.RejectUnsupported(node, where, choice.Unsupported)

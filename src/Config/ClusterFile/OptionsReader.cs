@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>plugins</c>, <c>timing</c> and <c>properties</c>.</summary>
+/// <summary>Reads the <c>plugins</c>, <c>timing</c> and <c>properties</c> sections of a cluster file.</summary>
 internal sealed class OptionsReader(ValueReader values)
 {
     /// <summary>
@@ -11,10 +11,10 @@ internal sealed class OptionsReader(ValueReader values)
     /// </summary>
     private static readonly TimeSpan LeastToken = TimeSpan.FromMilliseconds(100);
 
-    /// <param name="isSound">
-    /// Whether the section has no errors. If it has, no plug-in may be loaded, because the folder or the licences may
-    /// not be the intended ones.
-    /// </param>
+    /// <summary>
+    /// Reads <c>plugins</c>, and sets <paramref name="isSound"/> if the section has no errors. After an error no
+    /// plug-in may be loaded, because the folder or the licences may not be the intended ones.
+    /// </summary>
     public PluginOptions? ReadPlugins(YamlNode? node, out bool isSound)
     {
         var before = values.Diagnostics.ErrorCount;
@@ -49,17 +49,18 @@ internal sealed class OptionsReader(ValueReader values)
         var tokenNode = timing.Get("token");
         var token = values.Time(tokenNode, "'token'", defaultValue.Token);
         var consensusNode = timing.Get("consensus");
-        var consensus = values.Time(consensusNode, "'consensus'", token * 12 / 10);
+        var minConsensus = token * 12 / 10;
+        var consensus = values.Time(consensusNode, "'consensus'", minConsensus);
         var joinNode = timing.Get("join");
         var join = values.Time(joinNode, "'join'", defaultValue.Join);
         if (token < LeastToken && tokenNode is not null)
             values.Diagnostics.Error(
                 tokenNode.Place, Codes.OutOfBounds, $"'token' must be at least {TimeText.Write(LeastToken)}");
-        if (consensus < token * 12 / 10 && consensusNode is not null)
+        if (consensus < minConsensus && consensusNode is not null)
             values.Diagnostics.Error(
                 consensusNode.Place,
                 Codes.OutOfBounds,
-                $"'consensus' must be at least 1.2 times 'token', that is {TimeText.Write(token * 12 / 10)}");
+                $"'consensus' must be at least 1.2 times 'token', that is {TimeText.Write(minConsensus)}");
         if (join >= consensus && joinNode is not null)
             values.Diagnostics.Error(joinNode.Place, Codes.OutOfBounds, "'join' must be shorter than 'consensus'");
         bool? isFast = timing.Get("fast-detection") is { } fast
@@ -146,16 +147,21 @@ internal sealed class OptionsReader(ValueReader values)
         foreach (var each in values.List(node, "'routers'"))
         {
             if (values.Scalar(each, "a router")?.Value is not { } text) continue;
-            var fault = AddressText.Parse(text) is null
-                ? $"'{text}' is no IP address; write one such as 10.0.0.254"
-                : routers.Contains(text) ? $"the router {text} is named twice"
-                : routers.Count == ClusterProperties.MaxRouters ? $"at most {routers.Count} routers can be named"
-                : null;
+            var fault = FindRouterError(text, routers);
             if (fault is null) routers.Add(text);
             else values.Diagnostics.Error(each.Place, Codes.BadCluster, fault);
         }
 
         return routers.Count == 0 ? [] : [.. routers];
+    }
+
+    /// <summary>Returns why a router cannot be added to those read so far, or null if it can.</summary>
+    private static string? FindRouterError(string text, List<string> routers)
+    {
+        if (AddressText.Parse(text) is null) return $"'{text}' is no IP address; write one such as 10.0.0.254";
+        if (routers.Contains(text)) return $"the router {text} is named twice";
+        if (routers.Count == ClusterProperties.MaxRouters) return $"at most {routers.Count} routers can be named";
+        return null;
     }
 
     private PlacementStrategy ReadStrategy(YamlNode? node) => values.Word(

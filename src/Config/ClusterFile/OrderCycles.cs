@@ -4,8 +4,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Finds the cycles of order constraints that every release has rejected. A file with any other
-/// <see cref="ConstraintConflict"/> must still load.
+/// Finds cycles among the mandatory orders of starts and promotions. Such a cycle is an error, as it has been in every
+/// release. Any other <see cref="ConstraintConflict"/> is only a warning, so that existing files still load.
 /// </summary>
 internal static class OrderCycles
 {

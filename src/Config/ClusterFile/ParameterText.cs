@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes <c>params</c>: what is handed to an agent, in the order of the file.</summary>
+/// <summary>Reads and writes <c>params</c>: the parameters of an agent, in the order of the file.</summary>
 internal static class ParameterText
 {
     public static IReadOnlyList<KeyValuePair<string, string>> Read(ValueReader values, YamlNode? node)
@@ -11,7 +11,9 @@ internal static class ParameterText
         var parameters = new List<KeyValuePair<string, string>>();
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
+            // The key NAME@file gives the path of a file that holds the value. The agent sees only NAME.
             var name = ParameterName.ForAgent(key.Value);
+            var isFromFile = name != key.Value;
             if (!IsName(key.Value))
                 values.Diagnostics.Error(
                     key.Place,
@@ -24,10 +26,10 @@ internal static class ParameterText
                         text.Place,
                         Codes.BadName,
                         $"parameter '{key.Value}' holds a zero character, which no agent can be given");
-                else if (name != key.Value && !text.Value.StartsWith('/'))
+                else if (isFromFile && !text.Value.StartsWith('/'))
                     values.Diagnostics.Error(
                         text.Place, Codes.BadName, $"'{key.Value}' must be an absolute path, such as /etc/ocf/{name}");
-                else if (name != key.Value && mapping.Mapping.Find(name) is not null)
+                else if (isFromFile && mapping.Mapping.Find(name) is not null)
                     values.Diagnostics.Error(
                         key.Place, Codes.BadName, $"'{name}' and '{key.Value}' are the same parameter; remove one");
                 else parameters.Add(new KeyValuePair<string, string>(key.Value, text.Value));
@@ -47,6 +49,9 @@ internal static class ParameterText
     /// <summary>
     /// Returns whether the key is a valid parameter name. The name becomes an environment variable of a shell script.
     /// </summary>
-    public static bool IsName(string key) => ParameterName.ForAgent(key) is not "" and var name
-        && name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');
+    public static bool IsName(string key)
+    {
+        var name = ParameterName.ForAgent(key);
+        return name != "" && name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');
+    }
 }

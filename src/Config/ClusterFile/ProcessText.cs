@@ -2,9 +2,12 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes <c>process</c> of a resource.</summary>
+/// <summary>
+/// Reads and writes a resource's <c>process</c> key: the user, resource limits and other settings of its processes.
+/// </summary>
 internal static class ProcessText
 {
+    /// <summary>The supported resource limits, named as in prlimit(1).</summary>
     private static readonly string[] Limits = ["as", "core", "cpu", "fsize", "memlock", "nofile", "nproc", "stack"];
 
     public static ProcessOptions Read(ValueReader values, YamlNode? node, YamlNode? agent)
@@ -15,6 +18,7 @@ internal static class ProcessText
             Limits = [.. ReadLimits(values, text.Get("limits"))],
         };
         text.Finish();
+        // An agent of the form CLASS:NAME, such as systemd:nginx, is a system service.
         if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
             values.Diagnostics.Error(
                 text.Mapping.Place, Codes.Contradiction,
@@ -33,7 +37,8 @@ internal static class ProcessText
         foreach (var name in Limits)
         {
             if (values.Scalar(limits.Get(name), $"'{name}'") is not { Value: var value } limit) continue;
-            if (value != "unlimited" && !(value.All(char.IsAsciiDigit) && ulong.TryParse(value, out _)))
+            var isWholeNumber = value.All(char.IsAsciiDigit) && ulong.TryParse(value, out _);
+            if (value != "unlimited" && !isWholeNumber)
                 values.Diagnostics.Error(limit.Place, Codes.OutOfBounds, $"'{name}' is a whole number, or unlimited");
             yield return KeyValuePair.Create(name, value);
         }

@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>quorum</c>, and refuses rules that do not work together.</summary>
+/// <summary>Reads the <c>quorum</c> section, and rejects combinations of rules that contradict each other.</summary>
 /// <param name="members">The nodes that are not remote.</param>
 /// <param name="isReal">False for a simulated cluster, whose arbiter needs no fingerprint.</param>
 internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> members, bool isReal)
@@ -37,11 +37,12 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         return options;
     }
 
+    /// <summary>Returns the first conflict between rules, as the key to report and the rest of the message.</summary>
     private (string Key, string Reason)? ConflictIn(QuorumOptions options)
     {
         var witness = options.Device is null ? "'disk'" : "'device'";
-        var rule = options.Witness is not null ? witness
-            : options.AutoTieBreaker is null ? "'last-man-standing'" : "'auto-tie-breaker'";
+        var ruleWithoutWitness = options.AutoTieBreaker is null ? "'last-man-standing'" : "'auto-tie-breaker'";
+        var rule = options.Witness is not null ? witness : ruleWithoutWitness;
         return options switch
         {
             { TwoNode: true, HasRules: true } => ("two-node",
@@ -104,6 +105,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         return ReadWitness(disk, new QuorumDiskOptions([.. paths.Select(each => each.Value)]));
     }
 
+    /// <summary>Adds the settings that an arbiter and a quorum disk have in common.</summary>
     private T ReadWitness<T>(MappingReader given, T witness)
         where T : WitnessOptions
     {
@@ -147,6 +149,10 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         return KeyValuePair.Create(entry.Key.Value, line ?? "");
     }
 
+    /// <summary>
+    /// Reads the name of the node that wins a tie. If <paramref name="isAlone"/>, the value is not one of several, and
+    /// may also be <c>lowest</c> or <c>highest</c>.
+    /// </summary>
     private string ReadTieBreaker(YamlNode? node, string key, bool isAlone)
     {
         string[] ends = isAlone ? [WitnessOptions.Lowest, WitnessOptions.Highest] : [];
@@ -155,6 +161,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         return values.Word(node, $"'{key}'", WitnessOptions.Lowest, [.. words.Select(word => (word, word))]);
     }
 
+    /// <summary>Reads either a single value or a list of distinct values.</summary>
     private List<YamlScalar> OneOrMore(YamlNode node, string key, int most)
     {
         var given = node is YamlSequence list ? list.Items : [node];

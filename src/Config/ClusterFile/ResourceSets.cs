@@ -1,8 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Reads <c>templates</c> and <c>tags</c>. Both only shorten a file: the configuration has every resource and every
-/// constraint written out.
+/// Reads <c>templates</c> and <c>tags</c>, and expands references to them. Each names a set of resources: those that
+/// use the template, or those that the tag lists. Both are only shorthand, and do not appear in the configuration.
 /// </summary>
 internal sealed class ResourceSets(ValueReader values)
 {
@@ -28,7 +28,10 @@ internal sealed class ResourceSets(ValueReader values)
         }
     }
 
-    /// <summary>The resource with the settings of its template, if it has one.</summary>
+    /// <summary>
+    /// Returns the resource merged with its template, if it names one, and records it as a member of that template's
+    /// set.
+    /// </summary>
     public YamlNode Fill(YamlNode item)
     {
         if (item is not YamlMapping resource || resource.Find("template") is not { } named) return item;
@@ -45,19 +48,22 @@ internal sealed class ResourceSets(ValueReader values)
         return Merge(resource, template);
     }
 
-    /// <param name="ids">The ids of all resources and groups.</param>
+    /// <summary>Reads <c>tags</c>. <paramref name="ids"/> holds the ids of all resources and groups.</summary>
     public void ReadTags(YamlNode? node, IReadOnlyList<string> ids)
     {
         var known = ids.ToHashSet();
         foreach (var (tag, members) in values.Mapping(node, "'tags'")?.Mapping.Entries ?? [])
-        foreach (var item in TryDeclare(tag) ? values.List(members, $"tag '{tag.Value}'") : [])
         {
-            if (values.Scalar(item, "a resource") is not { Value: var id }) continue;
-            if (known.Contains(id)) _sets[tag.Value].Members.Add(id);
-            else
-                values.Diagnostics.Error(
-                    item.Place, Codes.UnknownResource,
-                    $"unknown resource '{id}'.{values.Diagnostics.Suggest(id, ids)}");
+            if (!TryDeclare(tag)) continue;
+            foreach (var item in values.List(members, $"tag '{tag.Value}'"))
+            {
+                if (values.Scalar(item, "a resource") is not { Value: var id }) continue;
+                if (known.Contains(id)) _sets[tag.Value].Members.Add(id);
+                else
+                    values.Diagnostics.Error(
+                        item.Place, Codes.UnknownResource,
+                        $"unknown resource '{id}'.{values.Diagnostics.Suggest(id, ids)}");
+            }
         }
 
         foreach (var (name, set) in _sets.Where(each => known.Contains(each.Key)))
@@ -73,6 +79,7 @@ internal sealed class ResourceSets(ValueReader values)
         return false;
     }
 
+    /// <summary>Adds the template's entries that the resource lacks. Nested mappings are merged recursively.</summary>
     private static YamlMapping Merge(YamlMapping own, YamlMapping template)
     {
         foreach (var entry in template.Entries)

@@ -4,11 +4,14 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>resources</c>: primitives, and groups of them.</summary>
+/// <summary>Reads the <c>resources</c> section: single resources (primitives), groups, clones and bundles.</summary>
 internal sealed class ResourcesReader(
     ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets sets)
 {
-    /// <summary>The location constraints with score zero that admit resources to nodes in an opt-in cluster.</summary>
+    /// <summary>
+    /// The location constraints with score zero that allow resources on nodes in an opt-in cluster, which is one with
+    /// <c>symmetric-cluster: false</c>.
+    /// </summary>
     public IReadOnlyList<LocationConstraint> Admitted => _admitted;
 
     private readonly List<LocationConstraint> _admitted = [];
@@ -24,6 +27,7 @@ internal sealed class ResourcesReader(
         return _groups;
     }
 
+    /// <summary>Reads one item of the list. A single resource becomes a group with one member.</summary>
     private void ReadTop(MappingReader reader)
     {
         var id = ReadId(reader);
@@ -40,7 +44,7 @@ internal sealed class ResourcesReader(
                 Codes.DuplicateName,
                 $"'{id}-clone' is the name of the clone; rename the other resource");
         reader.MarkUnsupported("with", "start-after", "order", "colocation");
-        reader.Get("bundle");
+        reader.Get("bundle"); // Marks the key as known. Its value is read later.
         List<Resource> resources = [];
         var meta = values.Mapping(reader.Get("meta"), $"'meta' of {where}");
         var group = ResourceOptions.Group.Read(
@@ -57,7 +61,7 @@ internal sealed class ResourcesReader(
                     reader.Mapping.Place,
                     Codes.Contradiction,
                     $"{where} has both 'agent' and 'group'; it is one or the other");
-            reader.Get("agent");
+            reader.Get("agent"); // Marks the key as known, so that it is not reported twice.
             foreach (var item in values.List(members, "'group'"))
                 if (values.Named(sets.Fill(item), "resource") is { } member)
                     resources.Add(ReadMember(member, inherited));
@@ -71,7 +75,7 @@ internal sealed class ResourcesReader(
         Add(reader, isUnique, new DatabaseText(values, nodes, reader.Mapping).Read(group));
     }
 
-    /// <summary>Adds the group, or its instances.</summary>
+    /// <summary>Adds the group. A globally unique clone or a bundle is added as one group for each instance.</summary>
     private void Add(MappingReader reader, bool isUnique, ResourceGroup group)
     {
         var where = $"resource '{group.Id}'";
@@ -96,7 +100,8 @@ internal sealed class ResourcesReader(
 
     private void AddInstances(UniqueClone clone, Place place)
     {
-        // The clone's own locations are at the end of the list, because they were read last.
+        // Replace the clone's own locations with a copy for each instance. They are at the end of the list, because
+        // they were read last.
         var first = _admitted.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
         var admitted = _admitted[first..];
         _admitted.RemoveRange(first, admitted.Count);
@@ -104,15 +109,17 @@ internal sealed class ResourcesReader(
         {
             _groups.Add(instance);
             _resources = instance.Members[^1].Index + 1;
-            _admitted.AddRange(admitted.Select(
-                each =>
-                    LocationReader.On(new Subject(Word: "", instance.Id), each.Node ?? "", score: 0, each.Discovery)));
+            var subject = new Subject(Word: "", instance.Id);
+            _admitted.AddRange(
+                admitted.Select(each => LocationReader.On(subject, each.Node ?? "", score: 0, each.Discovery)));
             foreach (var id in instance.Members.Select(member => member.Id).Union([instance.Id]))
+            {
                 if (Names.CheckReferable(id, "instance's id") is { } wrong)
                     values.Diagnostics.Error(place, Codes.BadName, wrong);
                 else if (!_ids.Add(id) || nodes.All.Contains(id))
                     values.Diagnostics.Error(
                         place, Codes.DuplicateName, $"'{id}' is an instance of '{clone.Id}'; rename the other one");
+            }
         }
     }
 
@@ -137,7 +144,8 @@ internal sealed class ResourcesReader(
     private Resource FinishMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
-        // The agent is not known yet, so ReadPrimitive decides whether this counts.
+        // The flag only records here that the threshold is explicit. Its final value depends on the agent, which is
+        // not known yet, so ReadPrimitive settles it.
         if (meta?.Mapping.Find("migration-threshold") is not null)
             resource = resource with { RestartsWithoutLimit = true };
         meta?.MarkUnsupported("allow-unhealthy-nodes", "container-attribute-target");
@@ -179,7 +187,7 @@ internal sealed class ResourcesReader(
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         var parts = agent.Value.Split(':');
         var isKnown = parts is ["ocf", _, _] or ["systemd" or "lsb" or "service", _];
-        // systemd writes a hyphen in the path of a mount unit as \x2d.
+        // systemd writes a hyphen in the path of a mount unit as \x2d, so allow that backslash in the check below.
         if (parts is ["systemd" or "service", var unit]) parts[1] = unit.Replace("\\x", "x", StringComparison.Ordinal);
         if (!isKnown || !parts.All(IsAgentName))
             values.Diagnostics.Error(
@@ -199,6 +207,7 @@ internal sealed class ResourcesReader(
         && part[0] != '.'
         && part.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-' or '.' or '@');
 
+    /// <summary>Reads <c>prefer</c> and <c>avoid</c> into an array of scores that is indexed by node number.</summary>
     private int[] ReadScores(MappingReader reader, string id)
     {
         var scores = new int[nodes.Ids.IndexLimit];

@@ -21,19 +21,25 @@ internal static class ScopeCheck
     private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)
     {
         foreach (var device in cluster.Fencing)
-        foreach (var id in device.Resources.Where(id => cluster.FindResource(id) < 0))
-            yield return $"'resources' of '{device.Id}' names '{id}', which is no resource with an agent."
-                + Suggestion.For(id, [.. cluster.Resources.Select(each => each.Id)]);
+        {
+            foreach (var id in device.Resources.Where(id => cluster.FindResource(id) < 0))
+                yield return $"'resources' of '{device.Id}' names '{id}', which is no resource with an agent."
+                    + Suggestion.For(id, [.. cluster.Resources.Select(each => each.Id)]);
+        }
+
         foreach (var node in cluster.AllNodes)
         foreach (var level in cluster.LevelsOf(node))
-        foreach (var resource in cluster.Resources.ExceptBy(level.Devices.SelectMany(CoveredBy), each => each.Index))
         {
-            if (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable)
+            var uncovered = cluster.Resources.ExceptBy(level.Devices.SelectMany(CoveredBy), each => each.Index);
+            // A resource that may run on all nodes at once, and has no promoted role, needs no isolation.
+            var atRisk = uncovered.Where(each => each.MaxActive < cluster.AllNodes.Count || each.IsPromotable);
+            foreach (var resource in atRisk)
                 yield return $"'{level.Id}' takes too little from {cluster.NameOf(node)}, where '{resource.Id}' would "
                     + $"run on: each level of 'fencing-topology' needs {NeedOf(resource)}";
         }
 
-        // Use a hash set, because a device may list thousands of resources, and Covers would search that list for each.
+        // Returns the indexes of the resources that the device isolates. A device may list thousands of resources, and
+        // Covers would search that list for each, so the list is checked separately with a hash set.
         IEnumerable<int> CoveredBy(FencingDevice device)
         {
             var listed = device.Resources.ToHashSet();

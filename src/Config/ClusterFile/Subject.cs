@@ -12,10 +12,12 @@ internal sealed record Subject(string Word, string Id)
 
     public Role Role => Roles.FirstOrDefault(role => role.Word == Word).Role;
 
+    /// <summary>Whether the word is valid only for a promotable clone.</summary>
     public bool NeedsRoles => Word is "promoted" or "unpromoted" or "promote" or "demote";
 
     /// <summary>
-    /// The globally unique clone that this instance represents, or null if it represents only itself.
+    /// The id of the globally unique clone for which this instance stands as a whole, or null if the subject means only
+    /// the resource <see cref="Id"/>.
     /// </summary>
     public string? Whole { get; init; }
 

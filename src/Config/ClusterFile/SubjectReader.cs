@@ -1,14 +1,26 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Reads the words with which a constraint names its resources.</summary>
+/// <summary>
+/// Parses the part of a constraint that names a resource, such as <c>vip</c> or <c>promoted db</c>, into subjects.
+/// </summary>
 internal sealed class SubjectReader(ValueReader values, GroupIndex groups, ResourceSets sets)
 {
-    /// <summary>Reads one subject, or all subjects of a tag or template.</summary>
-    public List<Subject> Read(YamlScalar text, string[] words, string[] known) =>
-    [
-        .. sets.Resolve(words.LastOrDefault("")).SelectMany(groups.InstancesOrItself).Distinct()
-            .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
-    ];
+    /// <summary>
+    /// Reads an id with an optional word from <paramref name="known"/> before it. The id of a tag, a template or a
+    /// globally unique clone yields one subject for each of its resources. Invalid subjects are reported and skipped.
+    /// </summary>
+    public List<Subject> Read(YamlScalar text, string[] words, string[] known)
+    {
+        var subjects = new List<Subject>();
+        var ids = sets.Resolve(words.LastOrDefault("")).SelectMany(groups.InstancesOrItself).Distinct();
+        foreach (var id in ids)
+        {
+            string[] wordsWithId = id == "" ? [] : [.. words[..^1], id];
+            if (ReadSubject(text, wordsWithId, known) is { } subject) subjects.Add(subject);
+        }
+
+        return subjects;
+    }
 
     /// <summary>
     /// Reads the subjects of a colocation or an order. There, a role of a globally unique clone means whichever
@@ -54,6 +66,7 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
             return null;
         }
 
+        // A member of a group may be named on its own, unless the group is cloned.
         var group = groups.Find(words[^1]) ?? groups.With(words[^1]).FirstOrDefault(each => each.CloneOptions is null);
         if (group is null)
         {

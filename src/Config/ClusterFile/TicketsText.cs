@@ -10,17 +10,21 @@ namespace Ocf.Scenarios;
 /// <param name="cluster">The configuration, complete except for its arbitrated tickets.</param>
 internal sealed class TicketsText(ValueReader values, ClusterConfiguration cluster, bool addressesNeeded)
 {
-    public static YamlSequence? Write(IReadOnlyList<ArbitratedTicket> tickets) => tickets.Count == 0
-        ? null
-        : new YamlSequence(Place: default, [.. tickets.Select(each => new MappingBuilder()
-            .Add("id", each.Id)
-            .Add("sites", MappingBuilder.Words(each.Sites))
-            .Add("arbiters", new YamlSequence(Place: default,
-                [.. each.Arbiters.Select(one => ArbiterText.Write(one).Mapping)]))
-            .AddTime("expire", each.Expire, ArbitratedTicket.DefaultTime)
-            .AddTime("acquire-after", each.AcquireAfter, ArbitratedTicket.DefaultTime)
-            .AddTime("renewal-freq", each.RenewalFreq, each.Expire / 2)
-            .Mapping)]);
+    public static YamlSequence? Write(IReadOnlyList<ArbitratedTicket> tickets) =>
+        tickets.Count == 0 ? null : new YamlSequence(Place: default, [.. tickets.Select(WriteTicket)]);
+
+    private static YamlMapping WriteTicket(ArbitratedTicket ticket)
+    {
+        var arbiters = ticket.Arbiters.Select(arbiter => ArbiterText.Write(arbiter).Mapping);
+        return new MappingBuilder()
+            .Add("id", ticket.Id)
+            .Add("sites", MappingBuilder.Words(ticket.Sites))
+            .Add("arbiters", new YamlSequence(Place: default, [.. arbiters]))
+            .AddTime("expire", ticket.Expire, ArbitratedTicket.DefaultTime)
+            .AddTime("acquire-after", ticket.AcquireAfter, ArbitratedTicket.DefaultTime)
+            .AddTime("renewal-freq", ticket.RenewalFreq, ticket.Expire / 2)
+            .Mapping;
+    }
 
     public IReadOnlyList<ArbitratedTicket> Read(YamlNode? node, params IEnumerable<YamlNode> constraints)
     {
@@ -37,8 +41,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             if (!values.Diagnostics.HasErrors) CheckResources(ticket, given.Mapping);
         }
 
-        foreach (var each in constraints.OfType<YamlMapping>().Select(each => each.Find("ticket")).OfType<YamlScalar>())
-            CheckName(each, tickets);
+        var ticketConstraints = constraints.OfType<YamlMapping>().Select(each => each.Find("ticket"));
+        foreach (var constraint in ticketConstraints.OfType<YamlScalar>()) CheckName(constraint, tickets);
         return tickets;
     }
 
@@ -50,7 +54,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     {
         var name = constraint.Value.TrimEnd().Split()[^1];
         if (tickets.Exists(each => each.Id == name)) return;
-        if (Suggestion.For(name, tickets.Select(each => each.Id)) is not "" and var hint)
+        var hint = Suggestion.For(name, tickets.Select(each => each.Id));
+        if (hint != "")
             values.Diagnostics.Warning(constraint.Place, Codes.ManualTicket,
                 $"'{name}' is not under 'tickets', so it is a manual ticket, which no arbiter guards.{hint}");
     }
@@ -106,15 +111,19 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             if (values.Mapping(item, "an arbiter") is not { } given) continue;
             var arbiter = ArbiterText.Read(values, given, addressesNeeded);
             given.Finish();
-            if (arbiters.Exists(each => each.Fingerprint != "" && arbiter.Fingerprint != ""
-                    ? each.Fingerprint == arbiter.Fingerprint
-                    : each.Host == arbiter.Host))
+            if (arbiters.Exists(each => IsSameArbiter(each, arbiter)))
                 Error(item, Codes.DuplicateName, "this arbiter is listed already, and would count twice");
             arbiters.Add(arbiter);
         }
 
         return arbiters;
     }
+
+    /// <summary>Compares two arbiters by fingerprint, or by host if one of them has no fingerprint.</summary>
+    private static bool IsSameArbiter(ArbiterAddress first, ArbiterAddress second) =>
+        first.Fingerprint != "" && second.Fingerprint != ""
+            ? first.Fingerprint == second.Fingerprint
+            : first.Host == second.Host;
 
     private void CheckTimes(ArbitratedTicket ticket, YamlMapping given)
     {
@@ -128,12 +137,15 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     private void CheckResources(ArbitratedTicket ticket, YamlMapping given)
     {
         foreach (var each in cluster.Tickets.Where(each => each.Ticket == ticket.Id))
-            if (each.LossPolicy is "freeze" or TicketConstraint.Fences)
-                Error(given, Codes.Contradiction, $"'{each.Id}' has 'loss-policy: {each.LossPolicy}', which "
-                    + (each.LossPolicy == "freeze"
-                        ? "keeps it running while another site starts it"
-                        : "needs a quorum that a site may lose together with its ticket")
-                    + "; with arbiters use 'stop' or 'demote'");
+        {
+            if (each.LossPolicy is not ("freeze" or TicketConstraint.Fences)) continue;
+            var danger = each.LossPolicy == "freeze"
+                ? "keeps it running while another site starts it"
+                : "needs a quorum that a site may lose together with its ticket";
+            Error(given, Codes.Contradiction, $"'{each.Id}' has 'loss-policy: {each.LossPolicy}', which "
+                + danger + "; with arbiters use 'stop' or 'demote'");
+        }
+
         var bindings = TicketBinding.Of(cluster with { ArbitratedTickets = [ticket] }).ToList();
         if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
             Error(given, Codes.Contradiction,
@@ -153,9 +165,11 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         ArbitratedTicket ticket, ClusterConfiguration cluster)
     {
         var bindings = TicketBinding.Of(cluster with { ArbitratedTickets = [ticket] });
-        // A resource stops only after its dependents, so only the head of each dependency chain is measured.
-        var slowest = Unreached(Unreached(bindings, cluster).Reverse(), cluster).Reverse()
-            .MaxBy(each => StopTime(each, cluster));
+        // A resource stops only after its dependents, so only the head of each dependency chain is measured. Filtering
+        // in both directions drops the dependents, whether they are listed after their head or before it.
+        var filteredForward = Unreached(bindings, cluster);
+        var chainHeads = Unreached(filteredForward.Reverse(), cluster).Reverse();
+        var slowest = chainHeads.MaxBy(each => StopTime(each, cluster));
         var stop = slowest is null ? TimeSpan.Zero : StopTime(slowest, cluster);
         return (ticket.RestartGrace(cluster.Timing) + stop, slowest);
     }
@@ -170,9 +184,14 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         {
             if (!reached.Add(binding.Resource.Id)) continue;
             yield return binding;
-            for (open.Push(binding.Resource); open.TryPop(out var next);)
-                foreach (var id in Dependencies.Of(next, cluster).Dependents.Where(reached.Add))
-                    open.Push(cluster.Resources[cluster.FindResource(id)]);
+            // Mark all direct and indirect dependents of this resource as reached.
+            open.Push(binding.Resource);
+            while (open.TryPop(out var next))
+            {
+                foreach (var id in Dependencies.Of(next, cluster).Dependents)
+                    if (reached.Add(id))
+                        open.Push(cluster.Resources[cluster.FindResource(id)]);
+            }
         }
     }
 
@@ -180,7 +199,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
 
     /// <summary>
     /// Returns the longest time that a node needs to stop the resource and its dependents, if no stop fails. Each stop
-    /// may first have to wait for one running action.
+    /// may first have to wait for one running action. A promotable resource counts its stop timeout twice, because it
+    /// is demoted first.
     /// </summary>
     private static TimeSpan StopTime(TicketBinding binding, ClusterConfiguration cluster) =>
         new(TicketBinding.WithDependents(binding.Resource, cluster)
