@@ -62,7 +62,7 @@ internal sealed class DeclarationReader
         from level in levels.Values
         select Convert.ToInt32(level.Value, Culture);
 
-    /// <summary>Returns the tag that the arguments of <c>[Wire(family, number)]</c> give, or null without them.</summary>
+    /// <summary>Returns the tag that <c>[Wire(family, number)]</c> gives, or null for a plain <c>[Wire]</c>.</summary>
     private int? TagOf(IReadOnlyList<TypedConstant> wire)
     {
         var hasTag = DerivesFrom(KernelNames.Message) || DerivesFrom(KernelNames.Record);
@@ -76,7 +76,7 @@ internal sealed class DeclarationReader
         return family * KernelNames.FamilySize + number;
     }
 
-    /// <summary>Reads the primary constructor's parameters as fields, numbered from 1 without retired numbers.</summary>
+    /// <summary>Reads the primary constructor's parameters as fields. Their numbers skip the retired ones.</summary>
     private List<Field> FieldsOf(IReadOnlyList<int> retired)
     {
         var fields = new List<Field>();

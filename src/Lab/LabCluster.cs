@@ -125,7 +125,7 @@ internal sealed class LabCluster : IDisposable
         _report(node, what);
     }
 
-    /// <summary>Returns the configuration that the nodes get for a change, with the lab's addresses and agents.</summary>
+    /// <summary>Returns the configuration for the nodes after a change, with the lab's addresses and agents.</summary>
     public ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change)
     {
         var deployed = LabClusterFile.Deploy(edited, change, Records);

@@ -54,7 +54,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     private LabNode ChooseContactNode() =>
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
-    /// <summary>Sends a request to the preferred node, or to another if that is down, and reports the outcome.</summary>
+    /// <summary>Sends a request to the preferred node, or another if that is down, and reports the outcome.</summary>
     private async Task AskAsync(LabNode about, ControlRequest request, string text)
     {
         var speaker = about;

@@ -34,7 +34,7 @@ internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder)
         $"restore {_backup} --config {lab.FileOf(lab[node])} --node {lab[node].Name} --data {lab[node].Disk}", then,
         () => lab.Cluster = _saved ?? lab.Cluster);
 
-    /// <summary>Runs an <c>ocf cluster</c> command. <paramref name="then"/> gets its error, or null on success.</summary>
+    /// <summary>Runs an <c>ocf cluster</c> command, and passes on its error text, or null on success.</summary>
     private void Run(string arguments, Action<string?> then, Action succeeded) =>
         shell.Start($"exec {LabProgram.Ours.ForShell} cluster {arguments}", result => lab.Loop.Post(() =>
         {

@@ -81,7 +81,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         }).ConfigureAwait(false);
     }
 
-    /// <summary>Records an "off" request, and returns the fault that affects it, if any, and how long it takes.</summary>
+    /// <summary>Records an "off" request, and returns the fault that affects it, if any, and its duration.</summary>
     private (DeviceFault? Fault, TimeSpan Delay) Ask(SwitchOrder order, (NodeId Node, int Device) target)
     {
         Note(order, FencingKind.Asked, PowerOutcome.Unknown);

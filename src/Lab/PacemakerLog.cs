@@ -11,7 +11,7 @@ internal sealed class PacemakerLog(string path)
 {
     private readonly LogTail _tail = new(path);
 
-    /// <summary>The state of Pacemaker's controller, such as <c>S_IDLE</c>; empty before its first transition.</summary>
+    /// <summary>The state of Pacemaker's controller, such as <c>S_IDLE</c>; empty until it logs one.</summary>
     private string _state = "";
 
     public NodeSet Members { get; private set; }

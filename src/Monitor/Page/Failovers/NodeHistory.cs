@@ -17,7 +17,7 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
         return snapshot.TakenAt - deadPeer?.Silence;
     }
 
-    /// <summary>Whether the fencing history has a confirmed fencing of the node between two times, in UTC ticks.</summary>
+    /// <summary>Whether a fencing of the node was confirmed between two times, given in UTC ticks.</summary>
     public static bool WasFenced(Snapshot snapshot, string node, long afterTicks, long untilTicks = long.MaxValue) =>
         snapshot.Status.Details.Fencing
             .Where(line => line.Target == node && line.Outcome == FenceLine.Confirmed)

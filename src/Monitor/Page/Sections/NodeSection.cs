@@ -23,7 +23,7 @@ internal sealed class NodeSection(Assessment cluster)
             """;
     }
 
-    /// <summary>Whether the cluster is forecast to survive the failure of a node; null if there is no such verdict.</summary>
+    /// <summary>Whether the cluster is forecast to survive the failure of a node; null if that is unknown.</summary>
     private bool? Survives(NodeSummary node) => Array.Find(cluster.Survival, each => each.Node == node.Name) switch
     {
         { Verdict: SurvivalVerdict.Survives } => true,

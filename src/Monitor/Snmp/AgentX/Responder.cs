@@ -89,7 +89,7 @@ internal static class Responder
         return new(range.Start, new(SnmpType.EndOfMibView));
     }
 
-    /// <summary>Starts a response with its fixed fields: sysUpTime (zero), the error and its variable's index.</summary>
+    /// <summary>Starts a response with its fixed fields: sysUpTime (zero), the error and the error index.</summary>
     private static PduWriter Response(AgentXError error, ushort index = 0) =>
         new PduWriter().UInt32(0).UInt16((ushort)error).UInt16(index);
 

@@ -15,7 +15,7 @@ internal sealed record MibTable(
 
     public static readonly Comparer<uint[]> Order = Comparer<uint[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
 
-    /// <summary>The OID that precedes the column number. A table has the extra sub-identifier 1 for its entry.</summary>
+    /// <summary>The OID that precedes the column number. A table adds the sub-identifier 1 for its entry.</summary>
     private readonly uint[] _entry = Keys.Length == 0 ? [.. Root, 1, Number] : [.. Root, 1, Number, 1];
 
     public static TableBuilder<TRow> Of<TRow>(uint number, string name, IEnumerable<TRow>? rows, string description) =>

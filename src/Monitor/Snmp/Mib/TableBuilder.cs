@@ -83,7 +83,7 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     private static SnmpValue? Saturated(long? value) =>
         value is { } known ? new(SnmpType.Gauge32, uint.CreateSaturating(known)) : null;
 
-    /// <summary>Encodes a UTC time as in RFC 2579: year, date, time, tenths of a second, and the offset +0:00.</summary>
+    /// <summary>Encodes a UTC time as in RFC 2579: date, time, tenths of a second, and the offset +0:00.</summary>
     private static SnmpValue DateAndTime(DateTimeOffset at) => new(SnmpType.OctetString, Octets:
     [
         (byte)(at.Year >> 8), (byte)(at.Year & 0xff), (byte)at.Month, (byte)at.Day,
