@@ -29,7 +29,8 @@ internal sealed record HttpSettings(IPEndPoint Listen)
                 : null,
         };
         var isSafe = settings is { IsLoopback: true } or { Certificate: not null, Token: not null };
-        return isSafe || parsed.GetValue(MonitorOptions.Insecure) ? settings : throw new MonitorFailure(
+        if (isSafe || parsed.GetValue(MonitorOptions.Insecure)) return settings;
+        throw new MonitorFailure(
             $"--listen {settings.Listen} can be reached from other machines, so it needs both --tls-cert and "
             + "--token-file; on a trusted network, --insecure serves without them");
     }

@@ -7,7 +7,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Ocf.Monitor;
 
 /// <summary>Reads <c>--listen</c>, <c>--tls-cert</c> and <c>--tls-key</c>, also for the gRPC gateway.</summary>
-/// <param name="failure">Makes the program's exception for a wrong command line.</param>
+/// <param name="failure">Creates the calling program's exception for an invalid command line.</param>
 internal sealed class ListenerArguments(Func<string, Exception> failure)
 {
     private const int MaxFileLength = 65536;
@@ -31,14 +31,23 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
     /// Parses an IP address with a mandatory port. .NET's parser alone would accept <c>9664</c> as an address, and
     /// treat a missing port as port 0.
     /// </summary>
-    public IPEndPoint ParseAddress(string text, int examplePort) =>
-        IPEndPoint.TryParse(text, out var address)
-        && (text.Contains("]:") || text == $"{address.Address.MapToIPv4()}:{address.Port}")
-            ? address
-            : throw failure(
-                $"--listen needs an IP address and a port, such as 127.0.0.1:{examplePort} or [::1]:{examplePort}, "
-                + $"not '{text}'");
+    public IPEndPoint ParseAddress(string text, int examplePort)
+    {
+        if (IPEndPoint.TryParse(text, out var address))
+        {
+            var isIPv6WithPort = text.Contains("]:");
+            if (isIPv6WithPort || text == $"{address.Address.MapToIPv4()}:{address.Port}") return address;
+        }
 
+        throw failure(
+            $"--listen needs an IP address and a port, such as 127.0.0.1:{examplePort} or [::1]:{examplePort}, "
+            + $"not '{text}'");
+    }
+
+    /// <summary>
+    /// Loads a PEM certificate with its chain and key. Without a key file, the key must be in the certificate's file.
+    /// Returns null if no certificate is given.
+    /// </summary>
     public SslStreamCertificateContext? LoadCertificate(string? file, string? keyFile)
     {
         if (file is null) return keyFile is null ? null : throw failure("--tls-key needs --tls-cert");
@@ -59,6 +68,7 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
         }
     }
 
+    /// <summary>Reads a small text file. A secret file is rejected if every user may read or write it.</summary>
     public string Read(string file, bool isSecret)
     {
         try
@@ -77,6 +87,7 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
         }
     }
 
+    /// <summary>Whether no interface has the address, which is tested by binding a socket to it.</summary>
     private static bool IsAbsent(IPAddress address)
     {
         try

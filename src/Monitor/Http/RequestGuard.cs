@@ -53,17 +53,19 @@ internal sealed class RequestGuard(
             return context.AnswerAsync(code: 405, "the monitor is read-only; use GET");
         if (request.ContentLength > 0 || request.Headers.TransferEncoding.Count > 0)
             return context.AnswerAsync(code: 413, "a request may have no body");
-        return route.Kind == RouteKind.HealthCheck ? route.Handle(context)
-            : LimitAsync(context, route, route.Kind == RouteKind.Stream ? _streams : _documents);
+        if (route.Kind == RouteKind.HealthCheck) return route.Handle(context);
+        return LimitAsync(context, route, route.Kind == RouteKind.Stream ? _streams : _documents);
     }
 
     /// <summary>
     /// Whether the Host header allows DNS rebinding, in which a web site points its own name at loopback and then reads
     /// the monitor through a visitor's browser.
     /// </summary>
-    private static bool CanBeRebound(string header) =>
-        new HostString(header).Host.ToLowerInvariant() is not ("" or "localhost") and var name
-        && !IPAddress.TryParse(name, out _);
+    private static bool CanBeRebound(string header)
+    {
+        var name = new HostString(header).Host.ToLowerInvariant();
+        return name is not ("" or "localhost") && !IPAddress.TryParse(name, out _);
+    }
 
     private async Task LimitAsync(HttpContext context, Route route, SemaphoreSlim slots)
     {

@@ -19,6 +19,10 @@ internal sealed class Routes
     public void Map(string path, RequestDelegate handle, RouteKind kind = RouteKind.Document) =>
         _routes.Add(path, new Route(handle, kind));
 
-    public Route? Find(string path) => _routes.GetValueOrDefault(path)
-        ?? (path.Split('/', 3) is ["", var name, _] ? _routes.GetValueOrDefault($"/{name}/*") : null);
+    /// <summary>Returns the route for the exact path, or else the wildcard route above it, or else null.</summary>
+    public Route? Find(string path)
+    {
+        if (_routes.TryGetValue(path, out var exact)) return exact;
+        return path.Split('/', 3) is ["", var name, _] ? _routes.GetValueOrDefault($"/{name}/*") : null;
+    }
 }

@@ -18,10 +18,7 @@ internal static class DaemonMetrics
             s => SamplesOf(s.Judge().Level)),
         Number("ocf_warnings", "The warnings of all members in the status.", s => s.Status.Warnings.Count()),
         new Metric("ocf_findings", ["code", "level", "node", "subject"], "How many such findings the status has.",
-            s => s.Judge().Findings.Select(each => each.Finding)
-                .CountBy(each => (each.Code, each.Level, each.Node, each.Subject))
-                .Select(same => new Sample(
-                    same.Value, same.Key.Code, same.Key.Level.Word(), same.Key.Node, same.Key.Subject))),
+            CountFindings),
         new Metric("ocf_events_total", ["kind"], "Events that this node saw, such as node-left and fence-confirmed.",
             s => (s.Inventory?.Events ?? []).Select(each => new Sample(each.Count, each.Kind.Name()))),
         new LatencyMetric("ocf_journal_sync_duration_seconds", "A histogram of the waits for a durable journal.",
@@ -46,6 +43,13 @@ internal static class DaemonMetrics
         Number("ocf_transaction_in_doubt_age_seconds", "The age of the oldest transaction in doubt.",
             s => s.Counters?.OldestInDoubtSeconds),
     ];
+
+    /// <summary>Returns one sample for each distinct finding, with the number of times that it occurs.</summary>
+    private static IEnumerable<Sample> CountFindings(Snapshot snapshot) => snapshot.Judge().Findings
+        .Select(each => each.Finding)
+        .CountBy(each => (each.Code, each.Level, each.Node, each.Subject))
+        .Select(count => new Sample(
+            count.Value, count.Key.Code, count.Key.Level.Word(), count.Key.Node, count.Key.Subject));
 
     private static IEnumerable<Sample> SamplesOf(HealthLevel health) =>
         from level in Enum.GetValues<HealthLevel>()

@@ -22,6 +22,7 @@ internal static class DatabaseMetrics
             copy => copy.NeedsRestart ? 1 : 0),
     ];
 
+    /// <summary>Creates a metric with one series for each copy. A null value omits that copy's series.</summary>
     private static Metric OfCopy(string name, string help, Func<CopySummary, double?> read) =>
         new(name, ["resource", "node"], help, s =>
             from database in s.Status.Facts.Databases

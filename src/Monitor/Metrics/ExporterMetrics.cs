@@ -60,6 +60,7 @@ internal static class ExporterMetrics
             select new Sample(1, device.Id, device.Problem == "" ? "healthy" : "unhealthy")),
     ];
 
+    /// <summary>Returns the metrics that describe the scrape itself.</summary>
     public static IReadOnlyList<Metric> OfScrape(TimeSpan duration) =>
     [
         new("ha_cluster_scrape_success", ["collector"], "Whether the local node answers.",
@@ -73,13 +74,16 @@ internal static class ExporterMetrics
 
     private static string Word(bool flag) => flag ? "true" : "false";
 
+    /// <summary>Converts an infinite score to a floating-point infinity of the same sign.</summary>
     private static double Unbounded(int score) =>
         Math.Abs(score) < Score.Infinity ? score : score * double.PositiveInfinity;
 
-    private static string RoleOf(LocationSummary location) =>
-        location.IsPromotedOnly ? "promoted"
-        : location.Id.StartsWith("cli-", StringComparison.Ordinal) ? "started"
-        : "";
+    private static string RoleOf(LocationSummary location)
+    {
+        if (location.IsPromotedOnly) return "promoted";
+        // Pacemaker's tools give bans and moves an id with this prefix, and the role Started.
+        return location.Id.StartsWith("cli-", StringComparison.Ordinal) ? "started" : "";
+    }
 
     private static IEnumerable<Sample> Statuses(NodeSummary node, string coordinator)
     {
@@ -94,13 +98,16 @@ internal static class ExporterMetrics
         return statuses.Select(each => new Sample(each.Holds, node.Name, each.Name, type));
     }
 
-    private static IEnumerable<Sample> Votes(Snapshot snapshot) =>
-        snapshot.Quorum is not { ExpectedVotes: var expected, PresentVotes: var present } ? [] :
+    private static IEnumerable<Sample> Votes(Snapshot snapshot)
+    {
+        if (snapshot.Quorum is not { ExpectedVotes: var expected, PresentVotes: var present }) return [];
+        var needed = IsTwoNode(snapshot) ? 1 : expected / 2 + 1;
+        return
         [
             new(expected, "expected_votes"), new(expected, "highest_expected"),
-            new(present, "total_votes"),
-            new(IsTwoNode(snapshot) ? 1 : expected / 2 + 1, "quorum"),
+            new(present, "total_votes"), new(needed, "quorum"),
         ];
+    }
 
     private static bool IsTwoNode(Snapshot snapshot) =>
         snapshot.Inventory?.Components.Any(each => each is { Role: "quorum", Name: "two-node" }) == true;
@@ -127,6 +134,7 @@ internal static class ExporterMetrics
         {
             var own = rows[resource.Id];
             foreach (var row in own) yield return Row.Of(row);
+            // A resource that runs nowhere has a row without a node already.
             if (own.Count() < target?.Instances && own.First().Node != "" && snapshot.Status.IsComplete)
                 yield return Row.Of(new ResourceRow(snapshot.Status, resource with { Instances = [] }, active: null));
         }
@@ -136,6 +144,7 @@ internal static class ExporterMetrics
                 yield return Row.Of(device);
     }
 
+    /// <summary>One entry of the resources metric. It is exported as one series for each status.</summary>
     private sealed record Row(string[] Labels, bool IsActive, bool IsFailed, bool IsBlocked)
     {
         public static Row Of(ResourceRow row) => new(

@@ -14,12 +14,13 @@ internal readonly record struct Sample(double? Value, params string[] Labels)
     public bool IsSameAs(Sample other) => Value == other.Value && Labels.AsSpan().SequenceEqual(other.Labels);
 }
 
-/// <summary>A family in the text format, and the samples from which it was rendered.</summary>
+/// <summary>A metric family in Prometheus's text format, and the samples from which it was rendered.</summary>
 internal sealed record FamilyText(Sample[] Samples, ReadOnlyMemory<byte> Bytes);
 
 /// <summary>A Prometheus metric family, which derives its series from a snapshot.</summary>
 internal abstract record Family(string Name, string[] Labels, string Help)
 {
+    /// <summary>Renders the family's series for a snapshot in Prometheus's text format.</summary>
     /// <param name="last">
     /// The previous text. It is returned if no sample has changed, because comparing costs far less than rendering.
     /// </param>
@@ -33,6 +34,7 @@ internal abstract record Family(string Name, string[] Labels, string Help)
     {
         var registry = Metrics.NewCustomRegistry();
         collect(Metrics.WithCustomRegistry(registry));
+        // Start with a sixteenth more than the previous size, so that the buffer rarely has to grow.
         using var text = new MemoryStream((last?.Bytes.Length ?? 0) / 16 * 17);
         await registry.CollectAndExportAsTextAsync(text);
         return text.GetBuffer().AsMemory(0, (int)text.Length);
@@ -61,13 +63,22 @@ internal sealed record Metric(string Name, string[] Labels, string Help, Func<Sn
     private void Collect(Sample[] samples, MetricFactory factory)
     {
         var isCounter = Name.EndsWith("_total", StringComparison.Ordinal);
+        // The collector is created only with the first value, so that a family without values is not exported.
         Counter? counter = null;
         Gauge? gauge = null;
         foreach (var sample in samples)
         {
             if (sample.Value is not { } value) continue;
-            if (isCounter) (counter ??= factory.CreateCounter(Name, Help, Labels)).Labels(sample.Labels).IncTo(value);
-            else (gauge ??= factory.CreateGauge(Name, Help, Labels)).Labels(sample.Labels).Set(value);
+            if (isCounter)
+            {
+                counter ??= factory.CreateCounter(Name, Help, Labels);
+                counter.Labels(sample.Labels).IncTo(value);
+            }
+            else
+            {
+                gauge ??= factory.CreateGauge(Name, Help, Labels);
+                gauge.Labels(sample.Labels).Set(value);
+            }
         }
     }
 }
@@ -88,15 +99,21 @@ internal sealed record LatencyMetric(string Name, string Help, Func<Snapshot, La
         if (Read(snapshot) is not { Buckets.Count: > 0 } latency) return;
         var sum = latency.Sum.TotalSeconds;
         double[] bounds = [.. latency.Buckets.Select(each => each.UpTo.TotalSeconds)];
+        // The overflow bucket has no upper bound, so it gets one that no observation can exceed.
         double[] edges = [0, .. bounds, bounds[^1] + sum];
         long[] totals = [0, .. latency.Buckets.Select(each => each.Count), latency.Count];
         var buckets = Enumerable.Range(0, edges.Length - 1)
             .Select(i => (Low: edges[i], High: edges[i + 1], Count: totals[i + 1] - totals[i]))
             .Where(each => each.Count > 0).ToList();
         var least = buckets.Sum(each => each.Low * each.Count);
-        var fraction = (sum - least) / (buckets.Sum(each => each.High * each.Count) - least);
+        var maxSum = buckets.Sum(each => each.High * each.Count);
+        var fraction = (sum - least) / (maxSum - least);
         var histogram = factory.CreateHistogram(Name, Help, new HistogramConfiguration { Buckets = bounds });
         foreach (var (low, high, count) in buckets)
-            histogram.Observe(Math.Clamp(double.Lerp(low, high, fraction), Math.BitIncrement(low), high), count);
+        {
+            // A value equal to the lower edge would be counted in the bucket below.
+            var value = Math.Clamp(double.Lerp(low, high, fraction), Math.BitIncrement(low), high);
+            histogram.Observe(value, count);
+        }
     }
 }

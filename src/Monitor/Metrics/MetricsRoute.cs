@@ -23,7 +23,9 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
     {
         var response = context.Response;
         response.ContentType = PrometheusConstants.TextContentTypeWithVersionAndEncoding;
-        if (!context.Request.GetTypedHeaders().AcceptEncoding.Any(each => each.Value == "gzip" && each.Quality != 0))
+        var encodings = context.Request.GetTypedHeaders().AcceptEncoding;
+        var acceptsGzip = encodings.Any(each => each.Value == "gzip" && each.Quality != 0);
+        if (!acceptsGzip)
         {
             await WriteAsync(response.Body, context.RequestAborted);
             return;

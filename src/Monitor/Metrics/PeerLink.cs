@@ -11,6 +11,7 @@ namespace Ocf.Monitor;
 /// </param>
 internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? IsImpaired, double? LossRatio)
 {
+    /// <summary>The number of recent heartbeats over which losses are counted.</summary>
     private const double Beats = BeatHistory.KeptBeats;
 
     private static IEnumerable<string> NetworksOf(Snapshot snapshot) =>
@@ -25,10 +26,10 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
     private static PeerLink Of(PeerEvidence peer, string name)
     {
         if (!peer.IsHeard) return new(peer.Node, name, IsUp: false, IsImpaired: null, LossRatio: null);
-        return peer.Networks.FirstOrDefault(each => each.Network == name) is { } network
-            ? new(
-                peer.Node, name, network.Condition != NetworkCondition.Down,
-                peer.IsImpaired || network.Complaint is not null, network.Missed / Beats)
-            : new(peer.Node, name, IsUp: true, peer.IsImpaired, peer.Missed / Beats);
+        if (peer.Networks.FirstOrDefault(each => each.Network == name) is not { } network)
+            return new(peer.Node, name, IsUp: true, peer.IsImpaired, peer.Missed / Beats);
+        var isUp = network.Condition != NetworkCondition.Down;
+        var isImpaired = peer.IsImpaired || network.Complaint is not null;
+        return new(peer.Node, name, isUp, isImpaired, network.Missed / Beats);
     }
 }

@@ -52,8 +52,12 @@ internal static class ResourceMetrics
             select new Sample(wanted.Min(), wanted.Key)),
     ];
 
-    private static int? WantedInstances(ResourceSummary resource, CloneTarget? target) =>
-        resource.IsDisabled ? 0 : target?.Instances ?? (resource.InClone is { IsUnique: false } ? null : 1);
+    /// <summary>Returns how many instances should run. Null for an anonymous clone whose target is unknown.</summary>
+    private static int? WantedInstances(ResourceSummary resource, CloneTarget? target)
+    {
+        if (resource.IsDisabled) return 0;
+        return target?.Instances ?? (resource.InClone is { IsUnique: false } ? null : 1);
+    }
 
     /// <summary>
     /// Returns each resource with its wanted instance counts at this site. As in the health verdict, a role is not
@@ -70,6 +74,7 @@ internal static class ResourceMetrics
                 _ => each.Target,
             }));
 
+    /// <summary>Returns the resources, or none while a member has not reported, because counts would be low.</summary>
     private static IReadOnlyList<ResourceSummary> Counted(Snapshot snapshot) =>
         snapshot.Status.IsComplete ? snapshot.Status.Resources : [];
 
@@ -82,6 +87,7 @@ internal static class ResourceMetrics
         where instance.State == ResourceState.Promoted
         select (member.Group, instance.Node)).Distinct().Count();
 
+    /// <summary>Pairs each resource with the instance counts that its clone should have, if there are any.</summary>
     public static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithTargets(Snapshot snapshot) =>
         snapshot.Status.Resources.LeftJoin(
             snapshot.Inventory?.Clones ?? [], each => each.Group, each => each.Group, (each, target) => (each, target));

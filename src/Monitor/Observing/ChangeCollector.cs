@@ -81,6 +81,7 @@ internal sealed class ChangeCollector
             FeedEntry[] entries = [.. changes.Select((change, i) => new FeedEntry(_feed.LastSequence + i + 1, change))];
             if (_journal is not null) await _journal.AppendAsync(entries);
             foreach (var entry in entries) _feed.Add(entry);
+            // A change without a node sequence number was created by the monitor itself, so it is logged here.
             foreach (var own in changes.Where(change => change.NodeSequence == 0)) await _log.WriteLineAsync(own.Text);
         }
         finally
@@ -121,6 +122,7 @@ internal sealed class ChangeCollector
         var response = await AwaitNodeAsync(connection.ReadAnyAsync(stop))
             ?? throw new NodeUnavailableException("the node ended before it answered");
         var wasOfEarlierRelease = _isOfEarlierRelease;
+        // A node of an earlier release does not know the request, and answers that it is invalid.
         _isOfEarlierRelease = response.Status == ClientStatus.Invalid;
         if (_isOfEarlierRelease)
         {
@@ -133,7 +135,7 @@ internal sealed class ChangeCollector
         }
 
         var batches = 0;
-        for (; Connection.Accept(response) is { Answer: ChangeBatch batch, IsLast: var isLast }; batches++)
+        while (Connection.Accept(response) is { Answer: ChangeBatch batch, IsLast: var isLast })
         {
             _problem = "";
             _waitingSince = null;
@@ -149,8 +151,11 @@ internal sealed class ChangeCollector
             {
                 return true;
             }
+
+            batches++;
         }
 
+        // Pause if the subscription ended right after it began, so that reconnecting does not become a busy loop.
         return batches > 1;
     }
 

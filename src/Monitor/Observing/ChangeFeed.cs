@@ -37,6 +37,7 @@ internal sealed class ChangeFeed
     public async IAsyncEnumerable<FeedEntry> FollowAsync(
         long after, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        // A position that this feed never had is replaced by one that always yields a gap.
         if (after < 0 || after > LastSequence) after = long.MaxValue;
         while (true)
         {
@@ -53,6 +54,10 @@ internal sealed class ChangeFeed
         }
     }
 
+    /// <summary>
+    /// Returns the entry after a sequence number, or a gap entry if that is not in the buffer. Returns null if there is
+    /// no newer entry yet; <paramref name="grown"/> completes when one is added.
+    /// </summary>
     private FeedEntry? Next(long after, out Task grown)
     {
         lock (_gate)

@@ -58,6 +58,7 @@ internal sealed class ClusterObserver : IClusterObserver
             var began = _time.GetTimestamp();
             await _collector.AddAsync(_verdicts.Observe(await GetAsync(stop)));
             var isSettling = _verdicts.IsSettling;
+            // Observe again after one interval if a verdict is settling or the feed has grown, and else less often.
             do await Task.Delay(BusyInterval, _time, stop);
             while (!isSettling && sequence == LastSequence && _time.GetElapsedTime(began) < IdleInterval);
         }

@@ -17,8 +17,11 @@ internal sealed class Explanations(Cluster cluster, TimeSpan timeout)
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
     private readonly List<Question> _kept = [];
+
+    // Completes when the next request may be sent.
     private Task _turn = Task.CompletedTask;
 
+    /// <summary>Returns the explanation for a group, as of the feed's change <paramref name="sequence"/>.</summary>
     /// <returns>An empty list if the node gives no answer, or if too many groups are requested.</returns>
     public Task<IReadOnlyList<PlaceSummary>> GetAsync(string group, long sequence)
     {

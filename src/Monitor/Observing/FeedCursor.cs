@@ -72,14 +72,18 @@ internal sealed class FeedCursor
         }
     }
 
+    /// <summary>
+    /// Returns the stored message number, position and start time, or null if there is no usable file.
+    /// <paramref name="end"/> is the current end of the feed.
+    /// </summary>
     private (long, long, long)? Load(long end)
     {
         if (!File.Exists(_path)) return null;
         try
         {
             long[] numbers = [.. File.ReadAllText(_path).Split(' ').Select(long.Parse)];
-            if (numbers is not [>= 0 and < uint.MaxValue and var sequence, >= 0 and var position, var since])
-                throw new FormatException();
+            if (numbers is not [var sequence, var position, var since]) throw new FormatException();
+            if (sequence < 0 || sequence >= uint.MaxValue || position < 0) throw new FormatException();
             if (position <= end) return (sequence, position, since);
             _log.WriteLine($"{_path}: the feed has lost its end, so the number {sequence + 1} is skipped");
             return (sequence + 1, end, new DateTimeOffset(File.GetLastWriteTimeUtc(_path)).ToUnixTimeMilliseconds());

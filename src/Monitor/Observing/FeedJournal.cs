@@ -27,6 +27,8 @@ internal sealed class FeedJournal : IDisposable
     private readonly string _path;
     private readonly TextWriter _log;
     private readonly FileStream _lock;
+
+    // The background task that writes, or null while there is nothing to write.
     private Task? _writer;
     private long _unwritten;
 
@@ -69,7 +71,8 @@ internal sealed class FeedJournal : IDisposable
             foreach (var entry in entries) Keep(entry);
             _unwritten += entries.Count;
             if (_writer is not null) return;
-            writer = _writer = Task.Run(WriteAll);
+            writer = Task.Run(WriteAll);
+            _writer = writer;
         }
 
         await writer.WaitAsync(MaxWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -116,15 +119,18 @@ internal sealed class FeedJournal : IDisposable
         FileSync.Content(file.SafeFileHandle);
     }
 
+    /// <summary>Loads records up to the first damaged one. Returns whether the whole file was valid.</summary>
     private bool TryLoad(ReadOnlySpan<byte> rest)
     {
-        for (long? last = null; rest.Length >= HeaderLength;)
+        long? last = null;
+        while (rest.Length >= HeaderLength)
         {
             if (ClientFrames.LengthOf(rest[FrameOffset..], rest.Length - HeaderLength) is not { } length) return false;
             var record = rest[..(HeaderLength + length)];
             var sequence = BinaryPrimitives.ReadInt64BigEndian(record[sizeof(uint)..]);
-            if (BinaryPrimitives.ReadUInt32BigEndian(record) != ChecksumOf(record) || sequence != (last + 1 ?? sequence)
-                || !ClientFrames.TryDecode<Change>(record[HeaderLength..], Composition.Codec, out var change))
+            if (BinaryPrimitives.ReadUInt32BigEndian(record) != ChecksumOf(record)) return false;
+            if (last is not null && sequence != last + 1) return false;
+            if (!ClientFrames.TryDecode<Change>(record[HeaderLength..], Composition.Codec, out var change))
                 return false;
             Keep(new FeedEntry(sequence, change));
             last = sequence;
@@ -152,14 +158,19 @@ internal sealed class FeedJournal : IDisposable
         {
             try
             {
-                Write(appends ? _path : Temporary, appends ? FileMode.Append : FileMode.Create, entries);
-                if (!appends)
+                if (appends)
                 {
+                    Write(_path, FileMode.Append, entries);
+                    _recordsInFile += entries.Length;
+                }
+                else
+                {
+                    Write(Temporary, FileMode.Create, entries);
                     File.Move(Temporary, _path, overwrite: true);
                     FileSync.Entry(_path);
+                    _recordsInFile = entries.Length;
                 }
 
-                _recordsInFile = (appends ? _recordsInFile : 0) + entries.Length;
                 _isFailing = false;
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -187,6 +198,7 @@ internal sealed class FeedJournal : IDisposable
                 return null;
             }
 
+            // Rewrite the file if unwritten entries were already evicted, if its state is unknown, or to compact it.
             var appends = count <= _entries.Count && _recordsInFile + count <= 2 * ChangeFeed.Capacity;
             return (_entries.Skip(appends ? _entries.Count - (int)count : 0).ToArray(), appends);
         }

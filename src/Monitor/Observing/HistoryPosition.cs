@@ -13,6 +13,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     private bool _hasStopped;
     private bool _isUnresponsive;
 
+    /// <summary>The request that subscribes to the node's changes after those that the feed has.</summary>
     public WatchChanges Next { get; private set; } = new(Incarnation: 0, After: 0);
 
     /// <summary>Advances past a change. Must be called for each change of the feed, in order.</summary>
@@ -20,6 +21,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     {
         if (change.Kind is ChangeKind.NodeUnresponsive or ChangeKind.NodeResponsive)
             _isUnresponsive = change.Kind == ChangeKind.NodeUnresponsive;
+        // A change without a node sequence number was created by the monitor, and is not in the node's history.
         if (change.NodeSequence == 0) return;
         if (change.Kind is ChangeKind.DaemonStarted or ChangeKind.ResourceChanged)
             _node = (change.Node, change.NodeNumber);
@@ -35,6 +37,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     public IReadOnlyList<Change> OnBatch(ChangeBatch batch)
     {
         var isOther = Next.Incarnation != 0 && batch.Incarnation != Next.Incarnation;
+        // Nothing is missing only if the feed has the stop of the incarnation directly before the batch's.
         var hasMissedEnd = isOther && !(_hasStopped && batch.PreviousIncarnation == Next.Incarnation);
         foreach (var change in batch.Changes) Advance(change);
         Next = new WatchChanges(batch.Incarnation, batch.Last);
@@ -45,6 +48,7 @@ internal sealed class HistoryPosition(TimeProvider time)
         return [.. changes, .. batch.Changes];
     }
 
+    /// <summary>Returns a change that reports the node's recovery, or none if it was not unresponsive.</summary>
     public IReadOnlyList<Change> OnAnswered()
     {
         if (!_isUnresponsive) return [];
@@ -52,6 +56,7 @@ internal sealed class HistoryPosition(TimeProvider time)
         return [Make(ChangeKind.NodeResponsive, "responsive", "answers again")];
     }
 
+    /// <summary>Returns a change that reports the node unresponsive, or none if that is reported already.</summary>
     public IReadOnlyList<Change> OnUnresponsive(string problem)
     {
         if (_isUnresponsive) return [];
@@ -59,6 +64,7 @@ internal sealed class HistoryPosition(TimeProvider time)
         return [Make(ChangeKind.NodeUnresponsive, "unresponsive", $"does not answer: {problem}")];
     }
 
+    /// <summary>Creates a gap entry, whose text is the node's name followed by <paramref name="predicate"/>.</summary>
     public Change Gap(string predicate) => Make(ChangeKind.Gap, state: "", predicate);
 
     private Change Make(ChangeKind kind, string state, string predicate) => new(

@@ -15,12 +15,16 @@ internal sealed class SharedReading(
 
     private readonly Lock _gate = new();
     private Task<Reading>? _reading;
+    // The last successful read. It is served, marked with the problem, while the node does not answer.
     private volatile Reading _lastGood = new(Snapshot.None, time.GetTimestamp());
 
+    /// <summary>
+    /// Returns a snapshot that includes all changes in the feed, or the last good one if the node does not answer.
+    /// </summary>
     /// <param name="suffices">Whether a snapshot has what the caller needs.</param>
     public async Task<Snapshot> GetAsync(Func<Snapshot, bool> suffices, CancellationToken cancellation)
     {
-        // A reading that is under way may have begun before a change that the caller knows.
+        // A read in progress may have begun before a change that the caller has seen, so it may have to be repeated.
         var wanted = feed.LastSequence;
         while (true)
         {
@@ -46,6 +50,7 @@ internal sealed class SharedReading(
         return snapshot with { Problem = problem, Age = time.GetElapsedTime(at) };
     }
 
+    /// <summary>Returns the read in progress, or the cached one if it is still acceptable, or starts one.</summary>
     private Task<Reading> Share(Func<Snapshot, bool> isWanted)
     {
         lock (_gate)
@@ -59,7 +64,8 @@ internal sealed class SharedReading(
                 if (age < Pause) pause = Pause - age;
             }
 
-            return _reading = Task.Run(() => ReadAsync(pause));
+            _reading = Task.Run(() => ReadAsync(pause));
+            return _reading;
         }
     }
 
@@ -72,10 +78,12 @@ internal sealed class SharedReading(
         try
         {
             var snapshot = await read(_lastGood.Snapshot, timeout.Token);
-            return _lastGood = new Reading(snapshot with { Sequence = sequence }, time.GetTimestamp())
+            var reading = new Reading(snapshot with { Sequence = sequence }, time.GetTimestamp())
             {
                 Lifetime = LifetimeOf(snapshot.Status, time.GetElapsedTime(began)),
             };
+            _lastGood = reading;
+            return reading;
         }
         catch (Exception fault) when (fault is IOException or RequestRefusedException or OperationCanceledException)
         {
@@ -84,6 +92,7 @@ internal sealed class SharedReading(
         }
     }
 
+    /// <summary>The result of one read, and how long it may be served from the cache.</summary>
     /// <param name="At">The timestamp of the node's last answer.</param>
     private sealed record Reading(Snapshot Snapshot, long At)
     {

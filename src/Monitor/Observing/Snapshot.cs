@@ -58,10 +58,16 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     public NodeCounters? Counters { get; init; }
 
     /// <summary>Whether the services would survive the failure of any one node.</summary>
-    public SurvivalVerdict Forecast =>
-        Survival.Any(each => each.Verdict == SurvivalVerdict.Outage) ? SurvivalVerdict.Outage
-        : Survival.Count == 0 || Survival.Any(each => each.Verdict == SurvivalVerdict.Unknown) ? SurvivalVerdict.Unknown
-        : SurvivalVerdict.Survives;
+    public SurvivalVerdict Forecast
+    {
+        get
+        {
+            if (Survival.Any(each => each.Verdict == SurvivalVerdict.Outage)) return SurvivalVerdict.Outage;
+            var isUnknown = Survival.Count == 0 || Survival.Any(each => each.Verdict == SurvivalVerdict.Unknown);
+            return isUnknown ? SurvivalVerdict.Unknown : SurvivalVerdict.Survives;
+        }
+    }
 
+    /// <summary>Computes the cluster's health verdict from the status and the forecast.</summary>
     public HealthVerdict Judge() => (Status with { Survival = Survival }).Judge();
 }

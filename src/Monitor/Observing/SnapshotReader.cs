@@ -20,8 +20,9 @@ internal static class SnapshotReader
 
     private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Reads a full snapshot. It tries once more if the answers come from different views.</summary>
     /// <param name="last">
-    /// The previous snapshot. Its up to a thousand actions are requested again only if they have changed.
+    /// The previous snapshot. Its actions, up to a thousand, are requested again only if they have changed.
     /// </param>
     /// <exception cref="NodeUnavailableException">The node does not run.</exception>
     /// <exception cref="RequestRefusedException">This user may not read.</exception>
@@ -69,7 +70,9 @@ internal static class SnapshotReader
             : HealthFacts.Join((await AskAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts);
         var named = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
         // The empty id names nothing, whereas an empty list would ask for everything.
-        var only = named?.Union([""]).ToArray() is { Length: <= GetStatus.MaxOnly } some ? some : [];
+        var requestedIds = named?.Union([""]).ToArray();
+        // With too many ids for one request, ask for everything.
+        string[] only = requestedIds is { Length: <= GetStatus.MaxOnly } ? requestedIds : [];
         var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", only);
         for (var attempt = 1; ; attempt++)
         {
@@ -103,6 +106,10 @@ internal static class SnapshotReader
         ? [id, id + CloneEnding, id[..^CloneEnding.Length]]
         : [id, id + CloneEnding];
 
+    /// <summary>
+    /// Returns the parts of an answer and the view in which it was given. Returns neither if the node does not support
+    /// the request.
+    /// </summary>
     private static async Task<(IReadOnlyList<T> Parts, ulong? View)> AskAsync<T>(
         Cluster cluster, ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer
@@ -118,6 +125,7 @@ internal static class SnapshotReader
         }
     }
 
+    /// <summary>Explains, by resource id, why a resource does not run, or why it was placed on its node.</summary>
     public static Dictionary<string, string> ReasonsOf(ClusterStatus status, IReadOnlyList<ActionSummary> actions)
     {
         var placements = actions.Where(each => each.IsPlacement).ToLookup(each => each.Resource);

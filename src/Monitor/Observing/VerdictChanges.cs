@@ -4,7 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Monitor;
 
-/// <summary>Finds the changes of the health and of the forecast in a series of snapshots.</summary>
+/// <summary>
+/// Compares successive snapshots, and creates feed entries when the health verdict or the forecast changes. The
+/// forecast says whether the services would survive the failure of one node.
+/// </summary>
 internal sealed class VerdictChanges(TimeProvider time)
 {
     private const string Covered = "no service is lost if one node fails";
@@ -44,7 +47,8 @@ internal sealed class VerdictChanges(TimeProvider time)
     {
         if (!snapshot.IsAnswering)
         {
-            _health.DiffersSince = _forecast.DiffersSince = null;
+            _health.DiffersSince = null;
+            _forecast.DiffersSince = null;
             return [];
         }
 
@@ -110,15 +114,15 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// </summary>
     private Change[] Settle(Topic topic, Change change, TimeSpan lasting)
     {
-        topic.DiffersSince = ComparisonKeyOf(change) == topic.Reported
-            ? null
-            : topic.DiffersSince ?? time.GetTimestamp();
+        if (ComparisonKeyOf(change) == topic.Reported) topic.DiffersSince = null;
+        else topic.DiffersSince ??= time.GetTimestamp();
         if (topic.DiffersSince is not { } since || time.GetElapsedTime(since) < lasting) return [];
         topic.Reported = ComparisonKeyOf(change);
         topic.DiffersSince = null;
         return [change];
     }
 
+    /// <summary>The last reported value of a verdict, and the timestamp since which it has differed, if so.</summary>
     private sealed class Topic
     {
         public required string Reported { get; set; }

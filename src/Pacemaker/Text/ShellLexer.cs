@@ -27,10 +27,10 @@ internal static partial class ShellLexer
         var current = new ShellCommand(Words: [], Joint: "");
         var line = 1;
         var lineStart = 0;
-        var redirection = "";
-        var document = default(Regex);
+        var redirection = ""; // The operator whose target is the next word, if any.
+        var document = default(Regex); // Finds the end of the here-document that starts on the next line, if any.
         var depth = 0;
-        var arithmeticAt = int.MaxValue;
+        var arithmeticAt = int.MaxValue; // The depth at which the current arithmetic command opened, if any.
         var isLiteral = false;
         var documentReader = current;
         for (var at = 0; at < text.Length;)
@@ -62,9 +62,8 @@ internal static partial class ShellLexer
                     current = new ShellCommand(Words: [], word.Text, depth > 0, depth >= arithmeticAt);
                 if (word.Text == "\n" && document?.Match(text, end) is { } last)
                 {
-                    // Attach the here-document to its command as a word, so that any pcs commands in it get reported.
-                    var owner = documentReader.Words.Count > 0 ? documentReader : commands.LastOrDefault();
-                    owner?.Words.Add(word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue });
+                    var body = word with { Text = text[at..last.Index], Unquoted = isLiteral ? 0 : int.MaxValue };
+                    AttachDocument(body, documentReader, commands);
                     end = last.Index + last.Length;
                     document = null;
                 }
@@ -81,6 +80,13 @@ internal static partial class ShellLexer
         }
 
         return current.Words.Count > 0 ? [.. commands, current] : commands;
+    }
+
+    /// <summary>Appends a here-document to its command as a word, so that pcs commands in it get reported.</summary>
+    private static void AttachDocument(CibWord body, ShellCommand command, List<ShellCommand> commands)
+    {
+        var owner = command.Words.Count > 0 ? command : commands.LastOrDefault();
+        owner?.Words.Add(body);
     }
 
     /// <summary>
