@@ -37,13 +37,13 @@ internal sealed class PcsSetup
         var nodes = members.Select(CibWord.Of).ToList();
         if (_settings is not [var (_, first), ..]) return file;
         // pcs adds auto_tie_breaker and two_node by itself, and does not print two_node.
-        var hasTieBreaker = _settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1");
+        var hasTieBreaker =
+            _settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1");
         if (!hasTieBreaker)
         {
             if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", first.With("auto_tie_breaker=1"));
             else if (nodes.Count == 2) Set("quorum", first.With("two_node=1"));
         }
-
         foreach (var section in _settings.GroupBy(each => each.Section, each => each.Pair))
             Write(section.Key, [.. section]);
         foreach (var (index, node) in nodes.Index())
