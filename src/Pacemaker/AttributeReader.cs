@@ -5,15 +5,17 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads a CIB's attribute sets (blocks of name-value pairs), and the rules under which they apply.</summary>
 internal sealed class AttributeReader
 {
-    /// <summary>The element of each block, node and operation that was read.</summary>
+    /// <summary>Maps each block, node and operation that was read to the XML element that it came from.</summary>
     public Dictionary<object, CibElement> Origins { get; } = new(ReferenceEqualityComparer.Instance);
 
+    /// <summary>Records the element that an object was read from, and returns the object.</summary>
     public T From<T>(CibElement element, T read) where T : class
     {
         Origins[read] = element;
         return read;
     }
 
+    /// <summary>Reads the child elements with these names, such as <c>meta_attributes</c>, as blocks.</summary>
     public IReadOnlyList<AttributeBlock> Blocks(CibElement? parent, params ReadOnlySpan<string> names) =>
         parent is null ? [] : [.. parent.Children(names).Select(Block)];
 
@@ -53,8 +55,12 @@ internal sealed class AttributeReader
     /// Returns the name and value of an <c>nvpair</c>. One that refers to another pair may give that pair's value its
     /// own name.
     /// </summary>
-    public static (string Name, string? Value) Pair(CibElement pair) =>
-        (pair.IgnoreAttributes("id")["name"] ?? pair.Target.Text("name"), pair.MarkRead()["value"]);
+    public static (string Name, string? Value) Pair(CibElement pair)
+    {
+        var name = pair.IgnoreAttributes("id")["name"] ?? pair.Target.Text("name");
+        var value = pair.MarkRead()["value"];
+        return (name, value);
+    }
 
     private AttributeBlock Block(CibElement element) => From(element, new AttributeBlock(
         element.Id,
@@ -97,9 +103,17 @@ internal sealed class AttributeReader
         return new DateSpecification(ranges);
     }
 
-    private static (int, int)? Range(string text) => text.Split('-') is { Length: <= 2 } ends && text != ""
-        && (ends[0] == "" ? 0 : CibValue.Count(ends[0])) is { } least
-        && (ends[^1] == "" ? int.MaxValue : CibValue.Count(ends[^1])) is { } most
-            ? (least, most)
-            : null;
+    /// <summary>
+    /// Parses a number or a range such as <c>9-17</c>, of which either end may be omitted. Returns null if invalid.
+    /// </summary>
+    private static (int, int)? Range(string text)
+    {
+        var ends = text.Split('-');
+        if (text == "" || ends.Length > 2) return null;
+        var lowerBound = ends[0] == "" ? 0 : CibValue.Count(ends[0]);
+        if (lowerBound is not { } least) return null;
+        var upperBound = ends[^1] == "" ? int.MaxValue : CibValue.Count(ends[^1]);
+        if (upperBound is not { } most) return null;
+        return (least, most);
+    }
 }

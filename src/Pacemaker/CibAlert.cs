@@ -26,6 +26,7 @@ internal sealed record CibAlert(
             sets.Blocks(element, "instance_attributes"));
     }
 
+    /// <summary>Returns the name of the element that selects a kind of event, such as <c>select_nodes</c>.</summary>
     public static string ElementOf(AlertKind kind) => $"select_{Alert.WordOf(kind)}";
 }
 

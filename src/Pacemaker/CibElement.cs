@@ -5,12 +5,13 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// An XML element of a CIB that tracks which of its attributes and children have been read ("asked for"). Whatever no
-/// reader has asked for is reported as unsupported, so nothing is dropped silently.
+/// An XML element of a CIB that tracks which of its attributes and children have been read. Whatever no reader has
+/// read is reported as unsupported, so nothing is dropped silently.
 /// </summary>
 internal sealed class CibElement(string kind, int line, CibElement? parent, CibAttribute[] attributes)
 {
     private List<CibElement>? _children;
+    // What remains of the lrm_resource children, which Add converts and discards.
     private (List<ResourceRecord> Records, List<CibRemark> Remarks)? _digested;
     private CibElement? _referred;
 
@@ -27,7 +28,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     /// <summary>The element that this element's <c>id-ref</c> refers to, or this element if there is none.</summary>
     public CibElement Target => _referred ?? this;
 
-    /// <summary>The child elements. Reading them here does not mark them as asked for.</summary>
+    /// <summary>The child elements. This property does not mark them as read.</summary>
     public IReadOnlyList<CibElement> Content => (IReadOnlyList<CibElement>?)_children ?? [];
 
     public IEnumerable<CibElement> Subtree => Content.SelectMany(child => child.Subtree).Prepend(this);
@@ -46,13 +47,16 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     /// </summary>
     public void Add(CibElement child)
     {
-        if ((Name, child.Name) is not ("lrm_resources", "lrm_resource"))
+        var isResourceHistory = Name == "lrm_resources" && child.Name == "lrm_resource";
+        if (!isResourceHistory)
         {
-            (_children ??= new List<CibElement>(1)).Add(child);
+            _children ??= new List<CibElement>(1);
+            _children.Add(child);
             return;
         }
 
-        var (records, remarks) = _digested ??= ([], []);
+        _digested ??= ([], []);
+        var (records, remarks) = _digested.Value;
         records.Add(StatusReader.Resource(child));
         child.Report(remarks);
     }
@@ -107,6 +111,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
         return this;
     }
 
+    /// <summary>Returns the children with any of these names, and marks them as read.</summary>
     public IReadOnlyList<CibElement> Children(params ReadOnlySpan<string> names)
     {
         if (_children is null) return [];
@@ -118,11 +123,11 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     }
 
     /// <summary>
-    /// Returns the first child with this name, and marks it as asked for. A second one stays unmarked.
+    /// Returns the first child with this name, and marks it as read. A second one stays unmarked.
     /// </summary>
     public CibElement? Child(string name) => _children?.Find(child => child.Name == name)?.MarkRead();
 
-    /// <summary>Marks this element as asked for.</summary>
+    /// <summary>Marks this element as read.</summary>
     /// <returns>Its <see cref="Target"/>.</returns>
     public CibElement MarkRead()
     {
@@ -135,6 +140,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
 
     public XmlException Fault(string message) => new($"{message}.", null, Line, 1);
 
+    /// <summary>Adds a remark for each attribute and child in this subtree that no reader has looked at.</summary>
     public void Report(List<CibRemark> remarks)
     {
         foreach (var attribute in attributes)
@@ -146,6 +152,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
             else remarks.Add(new CibRemark(child.Line, child.Name));
     }
 
+    /// <summary>Records how an attribute was used, and returns its value. Returns null if it is missing.</summary>
     private string? Mark(string name, CibUse use)
     {
         foreach (ref var attribute in attributes.AsSpan())

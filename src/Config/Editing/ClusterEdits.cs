@@ -25,8 +25,8 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     }
 
     /// <summary>
-    /// Returns the edited cluster, or null with the reason in <c>why</c>. Nodes, resources and devices keep their
-    /// indexes.
+    /// Returns the edited cluster, or null with the reason in <paramref name="why"/>. Nodes, resources and devices
+    /// keep their indexes.
     /// </summary>
     /// <param name="commands">The edits, each written as the arguments of <c>ocf</c>.</param>
     public ClusterConfiguration? Apply(IReadOnlyList<string> commands, out string? why)

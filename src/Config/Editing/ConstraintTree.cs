@@ -140,8 +140,8 @@ internal static class ConstraintTree
     private static bool EndsSubjects(string? word) => word is "if" or "on" or "needs";
 
     /// <summary>
-    /// Splits a constraint into its subjects. A subject is the words that name one resource, such as <c>promoted db</c>:
-    /// an optional role or action, and then the id.
+    /// Splits a constraint into its subjects. A subject is the words that name one resource, such as
+    /// <c>promoted db</c>: an optional role or action, and then the id.
     /// </summary>
     private static List<string[]> SubjectsOf(YamlMapping constraint)
     {

@@ -34,7 +34,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     }
 
     /// <summary>
-    /// Translates a word of pcs: a role gets its name in Ocf, and a clone's name such as <c>db-clone</c> becomes its id.
+    /// Translates a word of pcs: a role gets its name in Ocf, and a clone's name (<c>db-clone</c>) becomes its id.
     /// </summary>
     private string Translate(string word, string[] ids) => word.ToLowerInvariant() switch
     {

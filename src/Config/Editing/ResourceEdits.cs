@@ -114,8 +114,8 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
 
         if (file.ItemsOf("fencing") is [_, ..] devices)
         {
-            var renamedDevices = devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each);
-            file = file.PutItems("fencing", [.. renamedDevices]);
+            var updated = devices.Select(each => each is YamlMapping device ? InList(device, "resources") : each);
+            file = file.PutItems("fencing", [.. updated]);
         }
 
         return null;

@@ -3,7 +3,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Writes <c>cluster</c>, as <see cref="ClusterReader"/> reads it.</summary>
+/// <summary>
+/// Converts a cluster's configuration to the YAML mapping that <see cref="ClusterReader"/> reads. Values that equal the
+/// reader's defaults are left out.
+/// </summary>
 /// <param name="defaultName">The name that the cluster has if the mapping gives none.</param>
 internal sealed class ClusterWriter(
     ClusterConfiguration cluster, string defaultName, IReadOnlyList<DeviceModel> devices,
@@ -32,6 +35,7 @@ internal sealed class ClusterWriter(
         if (_cluster.Fencing.Count > 0)
             text.Add("fencing", new YamlSequence(Place: default, [.. _cluster.Fencing.Select(Device)]));
         text.AddUnlessEmpty("fencing-topology", Topology());
+        // The instances of a unique clone share one entry, which is written for instance 0.
         var groups = _cluster.Groups.Where(group => group.Instance is not { Number: > 0 });
         if (_cluster.Groups.Count > 0)
             text.Add("resources", new YamlSequence(Place: default, [.. groups.Select(Group)]));
@@ -67,9 +71,13 @@ internal sealed class ClusterWriter(
         foreach (var id in _cluster.AllNodes)
         {
             var node = Node(_cluster.Nodes[id.Index], clocks[id.Index]);
-            nodes.Add(_cluster.NameOf(id), node.AddUnless(id.Index == place++, "number", $"{id.Index}").Mapping);
+            // Nodes are numbered by position, so 'number' is needed only after a gap.
+            node.AddUnless(id.Index == place, "number", $"{id.Index}");
+            nodes.Add(_cluster.NameOf(id), node.Mapping);
+            place++;
         }
 
+        // If no node has any setting, a list of names is enough.
         var arePlain = nodes.Mapping.Entries.All(entry => entry.Value is YamlMapping { Entries.Count: 0 });
         return arePlain ? MappingBuilder.Words(_cluster.Names) : nodes.Mapping;
     }
@@ -99,7 +107,7 @@ internal sealed class ClusterWriter(
         var isFast = _cluster.Timing.FastDetection;
         return new MappingBuilder()
             .AddTime("token", token, defaultValue.Token)
-            .AddTime("consensus", consensus, token * 12 / 10)
+            .AddTime("consensus", consensus, defaultValue: token * 12 / 10)
             .AddTime("join", join, defaultValue.Join)
             .AddUnless(isFast is null, "fast-detection", isFast == true ? "true" : "false");
     }
@@ -168,8 +176,13 @@ internal sealed class ClusterWriter(
             .Mapping;
     }
 
-    private MappingBuilder Delays(IReadOnlyList<TimeSpan> delays) => _cluster.Nodes.Zip(delays)
-        .Aggregate(new MappingBuilder(), (text, each) => text.AddTime(each.First.Name, each.Second));
+    /// <param name="delays">The delay of each node, by the node's index.</param>
+    private MappingBuilder Delays(IReadOnlyList<TimeSpan> delays)
+    {
+        var text = new MappingBuilder();
+        foreach (var (node, delay) in _cluster.Nodes.Zip(delays)) text.AddTime(node.Name, delay);
+        return text;
+    }
 
     private MappingBuilder Topology()
     {
@@ -185,15 +198,27 @@ internal sealed class ClusterWriter(
 
     private YamlMapping Group(ResourceGroup group)
     {
-        if (group.Instance is { Owner: var unique } && UniqueCloneText.Write(unique) is var (key, value))
+        if (group.Instance is { Owner: var unique })
+        {
+            var (key, value) = UniqueCloneText.Write(unique);
             return Group(unique.Pattern).Put(key, value);
+        }
+
+        // A resource outside any group is modelled as a group of one with the same id.
         var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = _cluster.Properties.Stickiness };
         var meta = new MappingBuilder().AddOptions(ResourceOptions.Group, group, defaults);
         var text = new MappingBuilder().Add("id", group.Id);
-        if (isAlone) AddPrimitive(text, group.Members[0], meta);
-        else text.Add("group", new YamlSequence(Place: default, [.. group.Members.Select(Member)]));
-        if (!isAlone) text.AddUnlessEmpty("meta", meta);
+        if (isAlone)
+        {
+            AddPrimitive(text, group.Members[0], meta);
+        }
+        else
+        {
+            text.Add("group", new YamlSequence(Place: default, [.. group.Members.Select(Member)]));
+            text.AddUnlessEmpty("meta", meta);
+        }
+
         if (group.CloneOptions is { } clone) text.Add("clone", Clone(clone).Mapping);
         return text
             .AddUnlessEmpty("prefer", Scores(group, sign: 1))
@@ -230,6 +255,7 @@ internal sealed class ClusterWriter(
             .AddUnlessEmpty("meta", meta);
     }
 
+    /// <summary>Writes the nodes that the group prefers if <paramref name="sign"/> is 1, or avoids if -1.</summary>
     private MappingBuilder Scores(ResourceGroup group, int sign)
     {
         var scores = new MappingBuilder();

@@ -1,13 +1,20 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Writes the times of fence devices as <see cref="DeviceModels"/> reads them.</summary>
+/// <summary>
+/// Writes the models of fence devices (how long they take and how often they fail) in the YAML syntax that
+/// <see cref="DeviceModels"/> reads.
+/// </summary>
 public static class DeviceModelsWriter
 {
     public static string Write(DeviceModels models)
     {
-        var devices = models.All.Select(each => Add(new MappingBuilder().Add("agent", each.Key), each.Value).Mapping);
-        return YamlWriter.Write(
-            new MappingBuilder().Add("devices", new YamlSequence(Place: default, [.. devices])).Mapping);
+        var devices = models.All.Select(each =>
+        {
+            var device = new MappingBuilder().Add("agent", each.Key);
+            return Add(device, each.Value).Mapping;
+        });
+        var root = new MappingBuilder().Add("devices", new YamlSequence(Place: default, [.. devices]));
+        return YamlWriter.Write(root.Mapping);
     }
 
     /// <summary>Adds the keys that <see cref="FencingReader.ReadModel"/> reads.</summary>

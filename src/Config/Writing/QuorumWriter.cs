@@ -9,7 +9,7 @@ internal static class QuorumWriter
     {
         var text = new MappingBuilder()
             .AddFlag("two-node", quorum.TwoNode)
-            .AddFlag("wait-for-all", quorum.Waits, quorum.TwoNode);
+            .AddFlag("wait-for-all", quorum.Waits, defaultValue: quorum.TwoNode);
         if (quorum.AutoTieBreaker is { } order)
             text.AddFlag("auto-tie-breaker", true)
                 .Add("auto-tie-breaker-node", order == AutoTieBreakerOptions.Lowest ? null : OneOrMore(order.Nodes));
@@ -17,16 +17,25 @@ internal static class QuorumWriter
             text.AddFlag("last-man-standing", true)
                 .AddTime("last-man-standing-window", window, LastManStandingOptions.Default.Window);
         if (quorum.Device is { } device)
-            text.Add("device", Witness(device, ArbiterText.Write(device.Arbiter)
-                .AddUnless(device.Algorithm == DeviceAlgorithm.FfSplit, "algorithm", "lms")));
+        {
+            var arbiterKeys = ArbiterText.Write(device.Arbiter)
+                .AddUnless(device.Algorithm == DeviceAlgorithm.FfSplit, "algorithm", "lms");
+            text.Add("device", Witness(device, arbiterKeys));
+        }
+
         if (quorum.Disk is { } disk)
-            text.Add("disk", Witness(disk, new MappingBuilder().Add("device", OneOrMore(disk.Devices))));
+        {
+            var diskKeys = new MappingBuilder().Add("device", OneOrMore(disk.Devices));
+            text.Add("disk", Witness(disk, diskKeys));
+        }
+
         return text;
     }
 
     public static YamlNode OneOrMore(IReadOnlyList<string> words) =>
         words is [var one] ? MappingBuilder.Word(one) : MappingBuilder.Words(words);
 
+    /// <summary>Adds the keys that an arbiter and a quorum disk have in common, and returns the mapping.</summary>
     private static YamlMapping Witness(WitnessOptions witness, MappingBuilder text) => text
         .AddUnless(witness.TieBreaker == WitnessOptions.Lowest, "tie-breaker", witness.TieBreaker)
         .AddTime("timeout", witness.Timeout, WitnessOptions.DefaultTimeout)

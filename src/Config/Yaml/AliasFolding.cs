@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class AliasFolding
 {
+    /// <summary>The value of each anchor that precedes the current node, as it is after the edit.</summary>
     private readonly Dictionary<string, YamlNode> _anchors = new(StringComparer.Ordinal);
 
     public static YamlMapping Fold(YamlMapping file) => new AliasFolding().FoldEntries(file);
@@ -14,9 +15,11 @@ internal sealed class AliasFolding
     private YamlNode FoldNode(YamlNode node)
     {
         if (node.Alias is { } alias)
-            return _anchors.GetValueOrDefault(alias)?.ContentEquals(node) == true
-                ? new YamlAlias(node.Place, alias)
-                : node;
+        {
+            var isUnchanged = _anchors.GetValueOrDefault(alias)?.ContentEquals(node) == true;
+            return isUnchanged ? new YamlAlias(node.Place, alias) : node;
+        }
+
         var folded = node switch
         {
             YamlSequence list => list with { Items = [.. list.Items.Select(FoldNode)] },
@@ -28,11 +31,12 @@ internal sealed class AliasFolding
         return new YamlAnchored(node.Place, anchor, folded);
     }
 
-    private YamlMapping FoldEntries(YamlMapping mapping) => mapping with
+    private YamlMapping FoldEntries(YamlMapping mapping)
     {
-        Entries = [.. (WithMerge(mapping) ?? mapping.Entries)
-            .Select(each => each.IsMerged ? each : each with { Value = FoldNode(each.Value) })],
-    };
+        var entries = WithMerge(mapping) ?? mapping.Entries;
+        var folded = entries.Select(each => each.IsMerged ? each : each with { Value = FoldNode(each.Value) });
+        return mapping with { Entries = [.. folded] };
+    }
 
     /// <summary>
     /// Returns the entries with the merge key restored, in text order and with new entries last. Returns null if there
@@ -44,6 +48,8 @@ internal sealed class AliasFolding
         var sources = Current(merge.Value);
         if (MergeKey.EntriesOf(sources) is not { } merged) return null;
         var offered = merged.ToDictionary(each => each.Key.Value, each => each.Value);
+        // Write the mapping's own entries and the merge key. A merged entry is written only if the merge no longer
+        // gives its value. It then counts as new: like any new entry it has the default place, and is sorted last.
         List<YamlEntry> written =
         [
             .. from entry in mapping.Entries.Append(merge with { Value = sources })
@@ -52,6 +58,7 @@ internal sealed class AliasFolding
                orderby place == default, place.Line, place.Column
                select entry,
         ];
+        // Check that reading these entries back gives the same keys in the same order.
         var keys = written.SelectMany(each => each.Key.IsMergeKey ? merged : [each]).Select(each => each.Key.Value);
         return keys.Distinct().SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? written : null;
     }

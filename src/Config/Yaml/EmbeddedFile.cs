@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The files that the build puts into the program.</summary>
+/// <summary>Reads the files that the build embeds in the assembly as manifest resources.</summary>
 internal static class EmbeddedFile
 {
     public static string Schema => Text("ocf-scenario-1.schema.json");

@@ -5,23 +5,18 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class MappingEdits
 {
+    /// <summary>Returns the mapping with a key set. An existing key keeps its position; a new one is last.</summary>
     /// <param name="value">Null removes the key.</param>
     public static YamlMapping Put(this YamlMapping mapping, string key, YamlNode? value)
     {
-        var isKnown = mapping.Find(key) is not null;
-        var entries = mapping.Entries.Where(each => value is not null || each.Key.Value != key)
-            .Select(each => each.Key.Value == key && value is not null ? each with { Value = value } : each);
-        return mapping with
-        {
-            Entries = isKnown || value is null
-                ? [.. entries]
-                : [.. entries, new YamlEntry(MappingBuilder.Word(key), value)],
-        };
+        if (value is null) return mapping with { Entries = [.. mapping.Entries.Where(each => each.Key.Value != key)] };
+        if (mapping.Find(key) is not null) return mapping.With(key, value);
+        return mapping with { Entries = [.. mapping.Entries, new YamlEntry(MappingBuilder.Word(key), value)] };
     }
 
     /// <summary>
-    /// Sets a value in the nested mapping <c>inside</c>. An empty value removes the key, and removing the last key
-    /// removes that mapping.
+    /// Sets a value in the nested mapping under <paramref name="inside"/>. An empty value removes the key, and removing
+    /// the last key removes that mapping.
     /// </summary>
     public static YamlMapping Put(this YamlMapping mapping, string inside, string key, string value)
     {
@@ -37,9 +32,11 @@ internal static class MappingEdits
         return mapping.Put(key, items.Count == 0 ? null : list with { Items = items });
     }
 
+    /// <summary>Returns the items of the list under a key, or none if there is no such list.</summary>
     public static IReadOnlyList<YamlNode> ItemsOf(this YamlMapping mapping, string key) =>
         (mapping.Find(key) as YamlSequence)?.Items ?? [];
 
+    /// <summary>Returns the scalar under a key, or an empty string if there is no such scalar.</summary>
     public static string TextOf(this YamlMapping mapping, string key) =>
         (mapping.Find(key) as YamlScalar)?.Value ?? "";
 

@@ -46,13 +46,14 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
             if (_known.Contains(key.Value)) continue;
             complete = false;
             if (_later.Contains(key.Value))
+            {
                 diagnostics.Error(key.Place, Codes.NotSupportedYet, $"'{key.Value}' in {where} is not supported yet");
+            }
             else
-                diagnostics.Error(
-                    key.Place,
-                    Codes.UnknownKey,
-                    $"unknown key '{key.Value}' in "
-                    + $"{where}.{Synonyms.For(key.Value) ?? Suggestion.For(key.Value, _known)}");
+            {
+                var hint = Synonyms.For(key.Value) ?? Suggestion.For(key.Value, _known);
+                diagnostics.Error(key.Place, Codes.UnknownKey, $"unknown key '{key.Value}' in " + $"{where}.{hint}");
+            }
         }
 
         return complete;

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>YAML's <c>&lt;&lt;</c>: a mapping takes the entries that it lacks from other mappings.</summary>
+/// <summary>
+/// Implements YAML's merge key <c>&lt;&lt;</c>, with which a mapping inherits the entries that it lacks from other
+/// mappings.
+/// </summary>
 internal static class MergeKey
 {
     /// <summary>
@@ -10,9 +13,9 @@ internal static class MergeKey
     public static List<YamlEntry>? EntriesOf(YamlNode value)
     {
         var sources = value is YamlSequence list ? list.Items : [value];
-        return sources.All(each => each is YamlMapping)
-            ? [.. sources.OfType<YamlMapping>().SelectMany(each => each.Entries).DistinctBy(each => each.Key.Value)]
-            : null;
+        if (!sources.All(each => each is YamlMapping)) return null;
+        var entries = sources.OfType<YamlMapping>().SelectMany(each => each.Entries);
+        return [.. entries.DistinctBy(each => each.Key.Value)];
     }
 
     /// <summary>
@@ -28,10 +31,18 @@ internal static class MergeKey
                 merge.Value.Place, Codes.WrongType, "'<<' takes a mapping or a list of mappings, as in '<<: *name'");
         var entries = new OrderedDictionary<string, YamlEntry>(StringComparer.Ordinal);
         foreach (var entry in mapping.Entries)
-            if (entry.Key.IsMergeKey) merged?.ForEach(each => entries.TryAdd(each.Key.Value, Merged(each)));
-            else entries[entry.Key.Value] = entry;
-        return mapping with { Entries = [.. entries.Values], Merge = merge };
+        {
+            if (!entry.Key.IsMergeKey)
+            {
+                entries[entry.Key.Value] = entry;
+            }
+            else if (merged is not null)
+            {
+                foreach (var inherited in merged)
+                    entries.TryAdd(inherited.Key.Value, inherited with { IsMerged = true });
+            }
+        }
 
-        static YamlEntry Merged(YamlEntry entry) => entry with { IsMerged = true };
+        return mapping with { Entries = [.. entries.Values], Merge = merge };
     }
 }

@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// Reads typed values from YAML nodes. On an error it reports a diagnostic and returns a harmless default, so that the
 /// rest of the file is checked too.
 /// </summary>
+/// <remarks>
+/// In every method, a null node stands for a key that the file omits, and gives the default without an error.
+/// <c>where</c> is how error messages name the value, such as <c>'timeout'</c>.
+/// </remarks>
 internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
 {
     public SourceText Source => source;
@@ -73,6 +77,7 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
         return TimeSpan.Zero;
     }
 
+    /// <summary>Reads a duration that may be random: a fixed time, a range or a distribution.</summary>
     public SpanDistribution? Span(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return null;
@@ -113,6 +118,7 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
         return null;
     }
 
+    /// <summary>Reads the drift rate of a clock, in parts per million.</summary>
     public int RatePpm(YamlNode? node, string where)
     {
         if (Scalar(node, where) is not { } scalar) return 0;
@@ -133,13 +139,14 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     {
         if (Scalar(node, where) is not { } scalar) return otherwise;
         if (!long.TryParse(scalar.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value))
-            diagnostics.Error(scalar.Place, Codes.BadNumber, $"{where} must be a whole number, not '{scalar.Value}'");
-        else if (value < least || value > most)
         {
-            var bounds = least == most ? $"{least}" : $"from {least} to {most}";
-            diagnostics.Error(scalar.Place, Codes.OutOfBounds, $"{where} must be {bounds}, not {scalar.Value}");
+            diagnostics.Error(scalar.Place, Codes.BadNumber, $"{where} must be a whole number, not '{scalar.Value}'");
+            return otherwise;
         }
-        else return (int)value;
+
+        if (value >= least && value <= most) return (int)value;
+        var bounds = least == most ? $"{least}" : $"from {least} to {most}";
+        diagnostics.Error(scalar.Place, Codes.OutOfBounds, $"{where} must be {bounds}, not {scalar.Value}");
         return otherwise;
     }
 

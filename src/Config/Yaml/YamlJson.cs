@@ -14,6 +14,7 @@ internal static class YamlJson
             mapping.Entries.Select(entry => KeyValuePair.Create(entry.Key.Value, ToJson(entry.Value)))),
         YamlScalar { IsNull: true } => null,
         YamlScalar { IsPlain: true, Value: "true" or "false" } flag => JsonValue.Create(flag.Value == "true"),
+        // A number must convert back to the same text, so that a value such as 007 remains a string.
         YamlScalar { IsPlain: true, Value: var text }
             when long.TryParse(text, CultureInfo.InvariantCulture, out var number)
                 && text == number.ToString(CultureInfo.InvariantCulture) => JsonValue.Create(number),

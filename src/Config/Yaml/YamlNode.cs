@@ -33,6 +33,7 @@ internal abstract record YamlNode(Place Place)
     };
 }
 
+/// <summary>A single value. <paramref name="IsPlain"/> is true if it is written bare, as without quotes.</summary>
 internal sealed record YamlScalar(Place Place, string Value, bool IsPlain) : YamlNode(Place)
 {
     public bool IsNull => IsPlain && Value is "" or "~" or "null" or "Null" or "NULL";
@@ -55,11 +56,11 @@ internal sealed record YamlScalar(Place Place, string Value, bool IsPlain) : Yam
     /// </summary>
     public Place Inside(int offset, int length, SourceText source)
     {
+        // A quoted value begins one column later, after its opening quote.
         var column = Place.Column + (IsPlain ? 0 : 1);
         var line = source.Line(Place.Line);
-        return line.Length >= column - 1 && line.AsSpan(column - 1).StartsWith(Value)
-            ? new Place(Place.Line, column + offset, Math.Max(1, length))
-            : Place;
+        var isVerbatim = line.Length >= column - 1 && line.AsSpan(column - 1).StartsWith(Value);
+        return isVerbatim ? new Place(Place.Line, column + offset, Math.Max(1, length)) : Place;
     }
 
     private static string Shorten(string text) => text.Length <= 40 ? text : text[..37] + "...";

@@ -13,6 +13,7 @@ internal sealed class YamlTree
 
     private const int MaxNodes = 1_000_000;
 
+    /// <summary>The most characters in all keys and values, with aliases expanded.</summary>
     private const int MaxExpandedLength = 16 << 20;
 
     private readonly SourceText _source;
@@ -21,6 +22,8 @@ internal sealed class YamlTree
     private readonly SortedDictionary<string, YamlNode> _anchors = new(StringComparer.Ordinal);
     private int _nodes;
     private int _length;
+
+    /// <summary>Whether an alias lacked its anchor. The tree then has a placeholder, and is not returned.</summary>
     private bool _hasUnknownAlias;
 
     private YamlTree(SourceText source, Diagnostics diagnostics)
@@ -46,6 +49,7 @@ internal sealed class YamlTree
         }
         catch (YamlException e)
         {
+            // The library counts lines from 0. Look for common mistakes first, because its messages do not name them.
             if (FindTab(e.Start.Line + 1, source) is { } tab)
                 diagnostics.Error(tab, Codes.Syntax, "a tab stands before the text; YAML is indented with spaces only");
             else if (FindPasted(e.Start.Line + 1, source) is var (place, message))
@@ -106,7 +110,12 @@ internal sealed class YamlTree
             _ => throw new TreeLimitException(place, "something is missing here"),
         };
         // An anchor is defined only after its value has ended, so that no value can contain itself.
-        if (current is NodeEvent { Anchor: { Length: > 0 } name }) _anchors[name] = node = node with { Anchor = name };
+        if (current is NodeEvent { Anchor: { Length: > 0 } name })
+        {
+            node = node with { Anchor = name };
+            _anchors[name] = node;
+        }
+
         return node;
     }
 
@@ -139,12 +148,15 @@ internal sealed class YamlTree
         }
     }
 
+    /// <summary>Counts a node against the limits of depth, number and length, and throws if one is exceeded.</summary>
     private void Count(Place place, int depth, string? text)
     {
         if (depth > MaxDepth) throw new TreeLimitException(place, $"this is nested deeper than {MaxDepth} levels");
-        if (++_nodes > MaxNodes)
+        _nodes++;
+        if (_nodes > MaxNodes)
             throw new TreeLimitException(place, "the file has more than 1,000,000 keys and values, aliases expanded");
-        if ((_length += text?.Length ?? 0) > MaxExpandedLength)
+        _length += text?.Length ?? 0;
+        if (_length > MaxExpandedLength)
             throw new TreeLimitException(place, "the aliases of the file expand to more than 16 MiB");
     }
 
@@ -215,8 +227,8 @@ internal sealed class YamlTree
             var text = source.Line(line);
             if (text.StartsWith("```", StringComparison.Ordinal))
                 return (new Place(line, Column: 1, Length: 3), "this is a code fence of Markdown; remove the line");
-            if (text.IndexOf('\u00a0') is >= 0 and var at)
-                return (new Place(line, at + 1, Length: 1), "this is a no-break space; write a plain one");
+            var at = text.IndexOf('\u00a0');
+            if (at >= 0) return (new Place(line, at + 1, Length: 1), "this is a no-break space; write a plain one");
         }
 
         return null;

@@ -10,11 +10,13 @@ internal sealed class YamlWriter
 {
     private const int Width = 110;
 
+    /// <summary>The levels up to which keys get lines of their own. The top-level keys are at depth 1.</summary>
     private const int BlockDepth = 2;
 
     /// <summary>The punctuation that needs no quotes, even in a flow mapping.</summary>
     private const string PlainSigns = "._/+-%$()<>=";
 
+    /// <summary>The keys whose lists hold the steps of a scenario.</summary>
     private static readonly string[] StepLists = ["steps", "each"];
 
     private readonly StringBuilder _text = new();
@@ -36,6 +38,7 @@ internal sealed class YamlWriter
     /// </summary>
     private static string KeyText(YamlScalar key) => key is { IsMergeKey: true, Place.Line: > 0 } ? "<<" : TextOf(key);
 
+    /// <summary>Writes one entry on each line. The caller has already written the indentation of the first.</summary>
     private void WriteEntries(YamlMapping mapping, string indent, int depth)
     {
         var first = true;
@@ -51,15 +54,7 @@ internal sealed class YamlWriter
     private void WriteValue(string key, YamlNode value, string indent, int depth)
     {
         var flow = Flow(value);
-        var isBlock = value switch
-        {
-            YamlSequence list => list.Items.Count > 0 && (StepLists.Contains(key) || IsLong(flow, indent, key)
-                || (depth <= BlockDepth && list.Items[0] is YamlMapping or YamlAnchored)),
-            YamlMapping mapping => mapping.Entries.Count > 0 && (IsLong(flow, indent, key) || depth < BlockDepth
-                || mapping.Find("each") is not null),
-            _ => false,
-        };
-        if (!isBlock)
+        if (!NeedsBlockStyle(key, value, flow, indent, depth))
         {
             _text.Append(' ').Append(flow).Append('\n');
             return;
@@ -77,6 +72,20 @@ internal sealed class YamlWriter
                 WriteItem(item, inner, depth + 1, StepLists.Contains(key));
     }
 
+    /// <summary>Returns whether a value gets lines of its own, instead of following its key in flow style.</summary>
+    private static bool NeedsBlockStyle(string key, YamlNode value, string flow, string indent, int depth)
+    {
+        if (value is YamlSequence { Items.Count: > 0 } list)
+        {
+            var isShallowListOfMappings = depth <= BlockDepth && list.Items[0] is YamlMapping or YamlAnchored;
+            return StepLists.Contains(key) || IsLong(flow, indent, key) || isShallowListOfMappings;
+        }
+
+        if (value is not YamlMapping { Entries.Count: > 0 } mapping) return false;
+        var containsSteps = mapping.Find("each") is not null;
+        return IsLong(flow, indent, key) || depth < BlockDepth || containsSteps;
+    }
+
     private void WriteItem(YamlNode item, string indent, int depth, bool isStep)
     {
         _text.Append(indent).Append("- ");
@@ -88,8 +97,9 @@ internal sealed class YamlWriter
     }
 
     private static bool IsLong(string flow, string indent, string key) =>
-        indent.Length + key.Length + flow.Length + 2 > Width;
+        indent.Length + key.Length + ": ".Length + flow.Length > Width;
 
+    /// <summary>Formats a node on one line, with braces and brackets.</summary>
     private static string Flow(YamlNode node) => node switch
     {
         YamlSequence list => $"[{string.Join(", ", list.Items.Select(Flow))}]",
@@ -110,9 +120,10 @@ internal sealed class YamlWriter
         var quoted = new StringBuilder("\"");
         foreach (var each in text)
         {
+            // YAML forbids control characters, and takes some Unicode characters for line breaks or a byte order mark.
+            var needsUnicodeEscape = each is < ' ' or '\x7f' or '\x85' or '\u2028' or '\u2029' or '\ufeff';
             if (each is '"' or '\\') quoted.Append('\\').Append(each);
-            else if (each is < ' ' or '\x7f' or '\x85' or '\u2028' or '\u2029' or '\ufeff')
-                quoted.Append($"\\u{(int)each:x4}");
+            else if (needsUnicodeEscape) quoted.Append($"\\u{(int)each:x4}");
             else quoted.Append(each);
         }
 

@@ -5,24 +5,32 @@ namespace Ocf.Pacemaker;
 /// <summary>Parses a <c>booth.conf</c>, as boothd(8) describes it. Each setting keeps its line number.</summary>
 internal sealed partial class BoothFile
 {
+    /// <summary>The name of the pseudo ticket whose options apply to all tickets that follow it.</summary>
     private const string Defaults = "__defaults__";
 
     public BoothFile(string text)
     {
         var defaults = new List<BoothSetting>();
+        // An option belongs to the last ticket before it. Before the first ticket, it is global.
         var current = Others;
-        foreach (var (index, line) in text.Split('\n').Select(each => each.Split('#')[0].Trim()).Index())
+        var linesWithoutComments = text.Split('\n').Select(each => each.Split('#')[0].Trim());
+        foreach (var (index, line) in linesWithoutComments.Index())
         {
             if (line == "") continue;
             var parts = Setting().Match(line).Groups;
-            var setting = new BoothSetting(parts[1].Value, parts[2].Value.Trim('"'), index + 1);
+            var setting = new BoothSetting(Key: parts[1].Value, Value: parts[2].Value.Trim('"'), Line: index + 1);
             if (setting.Key is "site" or "arbitrator") Members.Add(setting);
             else if (setting.Key != "ticket") current.Add(setting);
             else if (setting.Value == Defaults) current = defaults;
-            else Tickets.Add((setting, current = [.. defaults]));
+            else
+            {
+                current = [.. defaults];
+                Tickets.Add((setting, current));
+            }
         }
     }
 
+    /// <summary>The <c>site</c> and <c>arbitrator</c> settings.</summary>
     public List<BoothSetting> Members { get; } = [];
 
     /// <summary>
@@ -30,8 +38,10 @@ internal sealed partial class BoothFile
     /// </summary>
     public List<(BoothSetting Name, List<BoothSetting> Options)> Tickets { get; } = [];
 
+    /// <summary>The other settings before the first ticket.</summary>
     public List<BoothSetting> Others { get; } = [];
 
+    /// <summary>Matches <c>key = value</c>, and captures both.</summary>
     [GeneratedRegex(@"^([\w-]+)\s*=\s*(.*)")]
     private static partial Regex Setting();
 }

@@ -16,6 +16,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     private readonly List<ImportRemark> _remarks = [];
     private ClusterConfiguration _cluster = cluster;
 
+    /// <summary>Returns the imported cluster with the tickets of the <c>booth.conf</c> whose text is given.</summary>
     public static ImportedCluster Into(ImportedCluster imported, string path, string text)
     {
         var import = new BoothImport(path, new BoothFile(text), imported.Cluster);
@@ -42,13 +43,13 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         var names = NamesOf(sites);
         var arbiters = ArbitersOf(members);
         foreach (var (name, options) in file.Tickets)
-            Add(new ArbitratedTicket(
-                name.Value,
-                names,
-                arbiters,
-                Expire: default,
-                AcquireAfter: default,
-                RenewalFreq: default), name, options);
+        {
+            // The times are filled in from the ticket's options.
+            var ticket = new ArbitratedTicket(
+                name.Value, names, arbiters, Expire: default, AcquireAfter: default, RenewalFreq: default);
+            Add(ticket, name, options);
+        }
+
         foreach (var each in _cluster.Resources.Where(each => each.Agent == "ocf:pacemaker:booth-site"))
             Remark(sites[0], Setup, $"arbiters take the place of Booth: remove the resource {each.Id} and its address");
     }
@@ -59,10 +60,16 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     /// </summary>
     private List<string> NamesOf(List<BoothSetting> sites)
     {
-        var addresses = _cluster.Resources.SelectMany(each => each.Parameters).Where(each => each.Key == "ip")
-            .Select(each => each.Value).Concat(_cluster.Nodes.Select(node => node.Address)).ToHashSet();
-        if (sites.Find(each => addresses.Contains(each.Value)) is not { } own)
-            Remark(own = sites[0], Setup, $"this cluster is taken to be the site {own.Value}: check that");
+        var resourceAddresses = _cluster.Resources.SelectMany(each => each.Parameters)
+            .Where(each => each.Key == "ip").Select(each => each.Value);
+        var addresses = resourceAddresses.Concat(_cluster.Nodes.Select(node => node.Address)).ToHashSet();
+        var own = sites.Find(each => addresses.Contains(each.Value));
+        if (own is null)
+        {
+            own = sites[0];
+            Remark(own, Setup, $"this cluster is taken to be the site {own.Value}: check that");
+        }
+
         foreach (var each in sites.Except([own]))
             Remark(each, Setup, $"replace {NameOf(each)} under 'sites' with the name of that site's cluster");
         return sites.ConvertAll(NameOf);
@@ -76,8 +83,9 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     /// </summary>
     private List<ArbiterAddress> ArbitersOf(List<BoothSetting> members)
     {
-        var odd = Math.Min(MaxArbiters, members.Count - 1 + members.Count % 2);
-        var voters = members.OrderBy(each => each.Key == "site").Take(odd).ToList();
+        var largestOddCount = members.Count % 2 == 1 ? members.Count : members.Count - 1;
+        // False sorts first, so arbitrators are preferred to sites.
+        var voters = members.OrderBy(each => each.Key == "site").Take(Math.Min(MaxArbiters, largestOddCount)).ToList();
         foreach (var each in members.Except(voters))
             Remark(each, Quorum, $"{each.Value} has no vote here: a ticket has 1, 3 or 5 arbiters");
         foreach (var each in voters)
@@ -85,9 +93,14 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
                 ? $"a site votes through an arbiter here: run 'ocf arbiter run' on a machine at {each.Value}'s site, "
                     + "and enter its fixed address and its 'fingerprint'"
                 : $"run 'ocf arbiter run' on {each.Value}, let it admit each site, and replace its 'fingerprint'");
+        // Booth has no fingerprints, so each arbiter gets a distinct placeholder of 64 digits.
         return [.. voters.Select((each, i) => new ArbiterAddress(each.Value, Fingerprint: $"{i:D64}"))];
     }
 
+    /// <summary>
+    /// Adds a ticket with the times from its options, each raised to the minimum that Ocf needs. Whatever is changed or
+    /// left out gets a remark.
+    /// </summary>
     private void Add(ArbitratedTicket ticket, BoothSetting name, List<BoothSetting> options)
     {
         if (options.FindLast(each => each.Key == "mode")?.Value is "manual" or "MANUAL")
@@ -103,6 +116,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         };
         var second = TimeSpan.FromSeconds(1);
         var handover = 2 * (next.Timing.Token + next.Timing.Consensus);
+        // The default of 'renewal-freq' is half of 'expire' as written, and the minimum of 'expire' depends on it in
+        // turn. So 'expire' is read twice, first without a minimum.
         var given = Time("expire", DefaultExpire, least: default, why: "");
         var renewal = Time("renewal-freq", given / 2, second, "that is the least");
         var expire = Time("expire", DefaultExpire, renewal + handover, "a lease must outlast a change of coordinator");
@@ -123,6 +138,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         bool CannotKeep(TicketConstraint each) =>
             each.Ticket == name.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;
 
+        // Returns the time of an option, or the default if it is missing or invalid, but at least the minimum.
         TimeSpan Time(string key, TimeSpan otherwise, TimeSpan least, string why)
         {
             var setting = options.FindLast(each => each.Key == key);
@@ -139,13 +155,16 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         }
     }
 
-    private string? ObstacleTo(ArbitratedTicket ticket) =>
-        _cluster.FindArbitrated(ticket.Id) is not null ? "an earlier line defines that ticket"
-        : _cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount
-            ? $"a cluster has at most {ArbitratedTicket.MaxCount} arbitrated tickets"
-        : TicketBinding.Of(_cluster with { ArbitratedTickets = [ticket] }).Any(each => each.Resource.AllowsMigration)
-            ? "first remove allow-migrate from its resources"
-            : Names.Check(ticket.Id, "ticket's name");
+    /// <summary>Returns why the ticket cannot be arbitrated, or null if it can.</summary>
+    private string? ObstacleTo(ArbitratedTicket ticket)
+    {
+        if (_cluster.FindArbitrated(ticket.Id) is not null) return "an earlier line defines that ticket";
+        if (_cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount)
+            return $"a cluster has at most {ArbitratedTicket.MaxCount} arbitrated tickets";
+        var bindings = TicketBinding.Of(_cluster with { ArbitratedTickets = [ticket] });
+        if (bindings.Any(each => each.Resource.AllowsMigration)) return "first remove allow-migrate from its resources";
+        return Names.Check(ticket.Id, "ticket's name");
+    }
 
     private void LeaveOut(BoothSetting setting)
     {

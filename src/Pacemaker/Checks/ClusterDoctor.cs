@@ -62,6 +62,10 @@ public static class ClusterDoctor
     private static readonly Check[] OnlyForCib =
         [OrderCycle.Check, RoleWithoutPromotion.Check, DuplicateMonitor.Check, UnwatchedRole.Check];
 
+    /// <summary>
+    /// Runs all checks on a CIB and, if given, a <c>corosync.conf</c>. Returns the findings in the order of their
+    /// positions, with those in the CIB first.
+    /// </summary>
     /// <exception cref="XmlException">The text is no CIB.</exception>
     public static IReadOnlyList<Finding> Examine(
         (string Name, string Text) cib, (string Name, string Text)? corosync, IDoctorTools tools)
@@ -69,8 +73,8 @@ public static class ClusterDoctor
         // Run CibReader first, because it enforces limits on the input and XElement does not.
         var input = CibReader.ReadTree(cib.Text, now: 0).Input;
         var root = XElement.Parse(cib.Text, LoadOptions.SetLineInfo);
-        var files = new ClusterFiles(
-            root, corosync is { } other ? new CorosyncFile(other.Name, other.Text) : null, tools);
+        var corosyncFile = corosync is { } other ? new CorosyncFile(other.Name, other.Text) : null;
+        var files = new ClusterFiles(root, corosyncFile, tools);
         var model = new ClusterModel(input) { Tools = tools, NodeAddresses = [.. files.Corosync?.NodeAddresses ?? []] };
         var places = new CibPlaces(files, input);
         return
@@ -97,12 +101,19 @@ public static class ClusterDoctor
                from mistake in check.FindInModel(model)
                // A fence device is a resource only in a CIB.
                where mistake.Site.Resource is not { IsFenceDevice: true }
+               // Each instance of a unique clone may have its own address, so that check applies to all of them.
                where check == AddressOfNode.Check || !RepeatsFirstInstance(mistake.Site, cluster)
                select (check.Kind, mistake);
     }
 
-    /// <summary>The instances of a globally unique clone share a definition, so the first stands for all.</summary>
-    private static bool RepeatsFirstInstance(MistakeSite site, ClusterConfiguration cluster) =>
-        site is { Constraint: null, Resource: { } resource } && cluster.FindGroupWith(resource.Id) is >= 0 and var group
-        && cluster.Groups[group].Instance is { Number: > 0 };
+    /// <summary>
+    /// Returns whether a mistake is in a later instance of a globally unique clone. The instances share a definition,
+    /// so the first one stands for all.
+    /// </summary>
+    private static bool RepeatsFirstInstance(MistakeSite site, ClusterConfiguration cluster)
+    {
+        if (site is not { Constraint: null, Resource: { } resource }) return false;
+        var group = cluster.FindGroupWith(resource.Id);
+        return group >= 0 && cluster.Groups[group].Instance is { Number: > 0 };
+    }
 }

@@ -11,21 +11,31 @@ internal static class BannedEverywhere
 {
     public static Check Check { get; } = new("banned-everywhere", Find);
 
-    private static IEnumerable<Mistake> Find(ClusterModel model) =>
-        from each in model.Locations
-        where each.Location is { Score: <= Score.MinusInfinity, Role: Role.Unknown or Role.Started, Node: not null }
-        group each by UnitOf(each.Resource) into bans
-        let nodes = bans.Select(ban => ban.Location.Node).ToHashSet(StringComparer.OrdinalIgnoreCase)
-        where model.Input.Nodes.Count > 0 && model.Input.Nodes.All(node => nodes.Contains(node.Name))
-        let last = bans.Last()
-        let banned = bans.All(ban => ban.Resource == last.Resource) ? last.Resource : bans.Key
-        select Mistake.Error(
-                new(last.Resource) { Constraint = last.Location },
-                $"'{banned.Id}' is banned from every node, so it never runs",
-                $"delete one of {string.Join(", ", bans.Select(ban => ban.Location.Id).Distinct())}")
-            .InClusterFile("allow at least one node");
+    private static IEnumerable<Mistake> Find(ClusterModel model)
+    {
+        var allBans = model.Locations.Where(each =>
+            each.Location is { Score: <= Score.MinusInfinity, Role: Role.Unknown or Role.Started, Node: not null });
+        foreach (var bans in allBans.GroupBy(each => UnitOf(each.Resource)))
+        {
+            var nodes = bans.Select(ban => ban.Location.Node).ToHashSet(StringComparer.OrdinalIgnoreCase);
+            var coversAllNodes = model.Input.Nodes.Count > 0
+                && model.Input.Nodes.All(node => nodes.Contains(node.Name));
+            if (!coversAllNodes) continue;
+            var last = bans.Last();
+            // If the bans name different members of a group, blame the group.
+            var banned = bans.All(ban => ban.Resource == last.Resource) ? last.Resource : bans.Key;
+            yield return Mistake.Error(
+                    new(last.Resource) { Constraint = last.Location },
+                    $"'{banned.Id}' is banned from every node, so it never runs",
+                    $"delete one of {string.Join(", ", bans.Select(ban => ban.Location.Id).Distinct())}")
+                .InClusterFile("allow at least one node");
+        }
+    }
 
-    /// <summary>A cluster file places each instance of a globally unique clone by itself.</summary>
+    /// <summary>
+    /// Returns the unit that is placed as a whole, which is usually the outermost group or clone. A cluster file places
+    /// each instance of a globally unique clone separately.
+    /// </summary>
     private static ModelResource UnitOf(ModelResource resource) =>
         resource.Outermost is { Kind: ResourceKind.Clone, Children.Count: > 1 } ? resource : resource.Outermost;
 }

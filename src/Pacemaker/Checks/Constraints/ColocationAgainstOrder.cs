@@ -19,10 +19,12 @@ internal static class ColocationAgainstOrder
             from pair in link.Pairs
             where pair.Dependent.Outermost != pair.Primary.Outermost
             select (Link: link, Follower: pair.Dependent, Leader: pair.Primary);
+        // The orders that link two resources directly serve only to name the cause in the message.
         var directOrders = (
             from link in model.Orders
             where link is { Order.Kind: OrderKind.Mandatory, Firsts.Count: 1, Thens.Count: 1 }
             select link).ToLookup(link => (link.Firsts[0], link.FirstAction, link.Thens[0]), link => link.Order.Id);
+        // The mistake is that the leader's start or promotion waits for that of the follower.
         var tested = model.MandatoryOrder.Test(pairs, each => new ActionWait(
             [each.Follower.LastMember], ActionInto(each.Link.DependentRole, each.Follower),
             each.Leader.FirstMember, ActionInto(each.Link.PrimaryRole, each.Leader)));
@@ -41,6 +43,7 @@ internal static class ColocationAgainstOrder
         }
     }
 
+    /// <summary>Returns the action that brings a resource into a role.</summary>
     private static string ActionInto(Role role, ModelResource resource) =>
         role == Role.Promoted && resource.IsPromotable ? "promote" : "start";
 }

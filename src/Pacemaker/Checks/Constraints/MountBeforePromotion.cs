@@ -11,6 +11,7 @@ internal static class MountBeforePromotion
     private const string DrbdDevice = "/dev/drbd";
     private const string DeviceByName = "/dev/drbd/by-res/";
 
+    /// <summary>The prefixes of a <c>device</c> parameter that names a block device.</summary>
     private static readonly string[] BlockDevices = ["/dev/", "-U", "-L", "UUID=", "LABEL="];
 
     public static Check Check { get; } = new("mount-before-promotion", Find);
@@ -26,9 +27,8 @@ internal static class MountBeforePromotion
             let possible = candidates.Of(mount)
             where possible.Length > 0
             select (Mount: mount, Disks: possible);
-        return from tested in model.PlannedOrder.Test(mounts, each => new(each.Disks, "promote", each.Mount, "start"))
-               where !tested.Waits
-               select Describe(tested.Item.Mount, tested.Item.Disks);
+        var results = model.PlannedOrder.Test(mounts, each => new(each.Disks, "promote", each.Mount, "start"));
+        return results.Where(result => !result.Waits).Select(result => Describe(result.Item.Mount, result.Item.Disks));
     }
 
     /// <summary>
@@ -59,9 +59,11 @@ internal static class MountBeforePromotion
     /// </summary>
     private sealed class DiskCandidates(ClusterModel model, ModelResource[] disks)
     {
+        /// <summary>The DRBD resources by the name that DRBD's own configuration gives them.</summary>
         private readonly Dictionary<string, ModelResource[]> _byName =
             Index(disks.Select(disk => (disk.Parameter("drbd_resource") ?? "", disk)));
 
+        /// <summary>The DRBD resources that each outermost resource is directly colocated with.</summary>
         private readonly Dictionary<ModelResource, ModelResource[]> _byDependent = Index(
             from link in model.Colocations
             where link.Score > 0
@@ -70,6 +72,7 @@ internal static class MountBeforePromotion
             from dependent in link.Dependents
             select (dependent.Outermost, disk));
 
+        /// <summary>The DRBD resources by the <see cref="SharedNodes"/> key of their promoted instance.</summary>
         private readonly Dictionary<int, ModelResource[]> _byNode = Index(
             from disk in disks
             let node = model.SharedNodes.KeyOf(disk, Role.Promoted)
@@ -82,6 +85,7 @@ internal static class MountBeforePromotion
         public ModelResource[] Of(ModelResource mount)
         {
             var device = DeviceOf(mount);
+            // Use the strongest evidence there is: the name, then a direct colocation, then an indirect one.
             if (device.StartsWith(DeviceByName, StringComparison.Ordinal))
                 return _byName.GetValueOrDefault(device[DeviceByName.Length..].Split('/')[0], []);
             if (!Array.Exists(BlockDevices, start => device.StartsWith(start, StringComparison.Ordinal))) return [];

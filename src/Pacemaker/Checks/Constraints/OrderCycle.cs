@@ -13,16 +13,21 @@ internal static class OrderCycle
     /// Reports each cycle once. Symmetrical orders also form a cycle of the opposite actions, which is the same
     /// mistake.
     /// </summary>
-    private static IEnumerable<Mistake> Find(ClusterModel model) =>
-        from cycle in model.MandatoryOrder.Cycles
-            .DistinctBy(links => (object)links[0].Order, ReferenceEqualityComparer.Instance)
-        let ids = cycle.SelectMany(link => link.Thens.Concat(link.Firsts)).Select(each => $"'{each.Id}'").Distinct()
-            .ToList()
-        let names = string.Join(", ", ids.Take(MaxNames))
-            + (ids.Count > MaxNames ? $" and {ids.Count - MaxNames} more" : "")
-        let starts = cycle[0].Order.Symmetrical || cycle.Any(link => link.ThenAction is "start" or "promote")
-        select Mistake.Error(
-            new(cycle[0].Thens[0]) { Constraint = cycle[0].Order },
-            $"{names} wait for each other, so none of them {(starts ? "starts" : "stops")}",
-            "delete one of these orders, or give it kind=\"Optional\"");
+    private static IEnumerable<Mistake> Find(ClusterModel model)
+    {
+        var cycles = model.MandatoryOrder.Cycles
+            .DistinctBy(links => (object)links[0].Order, ReferenceEqualityComparer.Instance);
+        foreach (var cycle in cycles)
+        {
+            var resources = cycle.SelectMany(link => link.Thens.Concat(link.Firsts));
+            var ids = resources.Select(each => $"'{each.Id}'").Distinct().ToList();
+            var names = string.Join(", ", ids.Take(MaxNames));
+            if (ids.Count > MaxNames) names += $" and {ids.Count - MaxNames} more";
+            var starts = cycle[0].Order.Symmetrical || cycle.Any(link => link.ThenAction is "start" or "promote");
+            yield return Mistake.Error(
+                new(cycle[0].Thens[0]) { Constraint = cycle[0].Order },
+                $"{names} wait for each other, so none of them {(starts ? "starts" : "stops")}",
+                "delete one of these orders, or give it kind=\"Optional\"");
+        }
+    }
 }

@@ -50,10 +50,15 @@ internal static class RoleWithoutPromotion
     /// first action.
     /// </summary>
     private static RoleUse OfAction(
-        OrderConstraint order, string attribute, string action, IReadOnlyList<ModelResource> resources) => new(
-        order, attribute, resources,
-        $"set {(order.Sets.Count == 0 ? attribute : "action")}=\"{(action == "promote" ? "start" : "stop")}\"");
+        OrderConstraint order, string attribute, string action, IReadOnlyList<ModelResource> resources)
+    {
+        // An order with resource sets has its action in the attribute 'action' of a set.
+        var attributeToSet = order.Sets.Count == 0 ? attribute : "action";
+        var otherAction = action == "promote" ? "start" : "stop";
+        return new RoleUse(order, attribute, resources, $"set {attributeToSet}=\"{otherAction}\"");
+    }
 
+    /// <summary>An attribute of a constraint that refers to the promoted role of some resources.</summary>
     /// <param name="Alternative">The remedy if the resource is not meant to be promoted.</param>
     private sealed record RoleUse(
         object Constraint, string Attribute, IReadOnlyList<ModelResource> Resources, string Alternative);

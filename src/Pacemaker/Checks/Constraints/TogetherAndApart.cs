@@ -32,6 +32,7 @@ internal static class TogetherAndApart
                    "delete one of the two");
     }
 
+    /// <summary>Describes what forces two resources onto one node. Returns null if nothing does.</summary>
     /// <param name="direct">The id of a mandatory colocation of the same resources in the same roles.</param>
     private static string? CauseOf(
         ClusterModel model, ColocationLink apart, (ModelResource One, ModelResource Other) pair, string? direct)
@@ -39,9 +40,12 @@ internal static class TogetherAndApart
         if (pair.One == pair.Other) return null;
         var node = model.SharedNodes.KeyOf(pair.One, apart.DependentRole);
         var shareNode = node is not null && node == model.SharedNodes.KeyOf(pair.Other, apart.PrimaryRole);
-        if (pair.One.Parent is { Kind: ResourceKind.Group } group && group == pair.Other.Parent
-            && (shareNode || (group.HasInstances && apart.DependentRole == apart.PrimaryRole)))
-            return $"the group '{group.Id}'";
+        if (pair.One.Parent is { Kind: ResourceKind.Group } group && group == pair.Other.Parent)
+        {
+            var isClonedInSameRole = group.HasInstances && apart.DependentRole == apart.PrimaryRole;
+            if (shareNode || isClonedInSameRole) return $"the group '{group.Id}'";
+        }
+
         if (direct is not null) return $"the colocation '{direct}'";
         return shareNode ? "a chain of colocations" : null;
     }

@@ -11,11 +11,17 @@ internal static class UnknownResource
 
     public static Check Check { get; } = new("unknown-resource", Find);
 
-    private static IEnumerable<Finding> Find(ClusterFiles files) => files.Constraints
-        .SelectMany(ClusterFiles.References).Where(reference => files.Find(reference.Value) is null)
-        .Select((reference, count) => Finding.Error(
-            reference,
-            $"there is no resource '{reference.Value}', so the constraint has no effect",
-            (count < MaxSuggestions ? files.SuggestionFor(reference.Value, files.Names) : null)
-            ?? "name a resource that exists, or delete the constraint"));
+    private static IEnumerable<Finding> Find(ClusterFiles files)
+    {
+        var references = files.Constraints.SelectMany(ClusterFiles.References);
+        var unknown = references.Where(reference => files.Find(reference.Value) is null);
+        return unknown.Select((reference, index) =>
+        {
+            var suggestion = index < MaxSuggestions ? files.SuggestionFor(reference.Value, files.Names) : null;
+            return Finding.Error(
+                reference,
+                $"there is no resource '{reference.Value}', so the constraint has no effect",
+                suggestion ?? "name a resource that exists, or delete the constraint");
+        });
+    }
 }

@@ -18,8 +18,9 @@ internal static class FenceRace
         var devices = files.EnabledFenceDevices.ToList();
         if (files.Members.Count != 2 || devices.Count == 0 || !files.IsOn("stonith-enabled", otherwise: true))
             yield break;
-        if (files.Option("priority-fencing-delay") is { } delay
-            && Written.Milliseconds(ClusterFiles.Text(delay, "value")) > 0) yield break;
+        var hasPriorityDelay = files.Option("priority-fencing-delay") is { } delay
+            && Written.Milliseconds(ClusterFiles.Text(delay, "value")) > 0;
+        if (hasPriorityDelay) yield break;
         if (!BothMayFence(files)) yield break;
         // A node that cannot be fenced always wins.
         if (UnfencedNode.In(files).Any()) yield break;
@@ -42,7 +43,8 @@ internal static class FenceRace
             where UnfencedNode.Reaches(files, device, node)
             select (Node: node, Ms: DelayMs(files, device, ClusterFiles.Text(node, "uname")))).ToList();
         if (delays.Exists(each => each.Ms is null)) return null;
-        // A device without a list of hosts may serve either node, so any difference may decide the race.
+        // A device without a list of hosts may serve either node, so any difference may decide the race. Otherwise,
+        // compare the longest delay of each node.
         var compared = devices.Exists(device => UnfencedNode.HostsOf(files, device) is null)
             ? delays.Select(each => each.Ms)
             : delays.GroupBy(each => each.Node, (_, own) => own.Max(each => each.Ms));
@@ -53,11 +55,13 @@ internal static class FenceRace
     private static long? DelayMs(ClusterFiles files, XElement device, string target)
     {
         var text = files.Parameter(device, "pcmk_delay_base") ?? "";
+        // The value is either one time for all targets, or NODE:TIME pairs in the syntax of a host map.
         var ofTarget = text.Contains(':')
             ? HostMap.Read(text).FirstOrDefault(entry => NodeName.Same(entry.Node, target)).Item2
             : text;
         var baseMs = Written.Milliseconds(ofTarget ?? "");
         var maxMs = Written.Milliseconds(files.Parameter(device, "pcmk_delay_max") ?? "");
+        // A maximum above the base adds a random delay. A maximum below it caps the base.
         if (maxMs > baseMs) return null;
         return (maxMs > 0 ? maxMs : baseMs) + Written.Milliseconds(files.Parameter(device, "delay") ?? "");
     }
@@ -66,8 +70,12 @@ internal static class FenceRace
     /// Whether both nodes may fence during a split. Without a Corosync file they are assumed to, because pcs and crmsh
     /// set <c>two_node</c> for two nodes. A tie breaker turns that off.
     /// </summary>
-    private static bool BothMayFence(ClusterFiles files) =>
-        files.Corosync is not { } corosync
-        || (files.Option("no-quorum-policy") is { } policy && ClusterFiles.Text(policy, "value") == "ignore")
-        || (corosync.Section("quorum") is { } quorum && quorum["two_node"] == "1" && quorum["auto_tie_breaker"] != "1");
+    private static bool BothMayFence(ClusterFiles files)
+    {
+        if (files.Corosync is not { } corosync) return true;
+        if (files.Option("no-quorum-policy") is { } policy && ClusterFiles.Text(policy, "value") == "ignore")
+            return true;
+        if (corosync.Section("quorum") is not { } quorum) return false;
+        return quorum["two_node"] == "1" && quorum["auto_tie_breaker"] != "1";
+    }
 }

@@ -8,6 +8,7 @@ internal static class InvalidValue
     private const string BooleanValues = "true false yes no on off y n 1 0";
     private const string Roles = "started stopped promoted unpromoted master slave";
 
+    /// <summary>Each option with its valid values, which are separated by spaces.</summary>
     private static readonly (string Name, string Values)[] Known =
     [
         ("no-quorum-policy", "stop freeze ignore demote suicide fence"),
@@ -33,6 +34,7 @@ internal static class InvalidValue
             .Concat(files.Resources.Elements("meta_attributes").Elements("nvpair"))
         let name = ClusterFiles.Text(pair, "name")
         from known in Known
+        // The table has the old names of options that newer versions of Pacemaker have renamed.
         where known.Name == PacemakerVersions.OldName(name)
         let value = ClusterFiles.Text(pair, "value")
         where !known.Values.Split(' ').Contains(value, StringComparer.OrdinalIgnoreCase)

@@ -13,12 +13,15 @@ internal static class LeftSwitchedOff
     private static IEnumerable<Mistake> Find(ClusterModel model)
     {
         foreach (var name in (string[])["maintenance-mode", "stop-all-resources"])
-            if (model.Option(name) is { } value && Written.IsTrue(value))
-                yield return Mistake.Warning(
-                    new(Resource: null) { Option = name },
-                    name == "maintenance-mode" ? "the cluster is in maintenance, so it recovers nothing"
-                        : "all resources are switched off",
-                    $"set {name}=false when the work is done");
+        {
+            if (model.Option(name) is not { } value || !Written.IsTrue(value)) continue;
+            var problem = name == "maintenance-mode"
+                ? "the cluster is in maintenance, so it recovers nothing"
+                : "all resources are switched off";
+            yield return Mistake.Warning(
+                new(Resource: null) { Option = name }, problem, $"set {name}=false when the work is done");
+        }
+
         foreach (var resource in model.Resources)
             if (resource.Definition.Meta.ValueOf("is-managed") is { } managed && !Written.IsTrue(managed))
                 yield return Mistake.Warning(

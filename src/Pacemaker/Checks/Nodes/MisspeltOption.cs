@@ -37,8 +37,9 @@ internal static class MisspeltOption
     {
         var defaults = files.Whole.Element("rsc_defaults")?.Descendants("nvpair") ?? [];
         var own = files.Resources.Elements("meta_attributes").Elements("nvpair");
-        foreach (var (pair, known) in files.Options.Select(each => (each, Cluster))
-            .Concat(defaults.Concat(own).Select(each => (each, Resource))))
+        var clusterPairs = files.Options.Select(each => (each, Cluster));
+        var metaPairs = defaults.Concat(own).Select(each => (each, Resource));
+        foreach (var (pair, known) in clusterPairs.Concat(metaPairs))
         {
             var name = ClusterFiles.Text(pair, "name");
             if (!known.Contains(name) && files.SuggestionFor(name, known) is { } question)

@@ -12,11 +12,12 @@ internal static class QuorumIgnored
     {
         if (files.Option("no-quorum-policy") is not { } policy || ClusterFiles.Text(policy, "value") != "ignore")
             yield break;
-        yield return Finding.Warning(
-            policy,
-            Problem,
-            files.Members.Count == 2 && files.Corosync?.Section("quorum")?["two_node"] != "1"
-            && files.Corosync?.Section("device") is null
-                ? "set two_node: 1 in corosync.conf, and no-quorum-policy=stop" : "set no-quorum-policy=stop");
+        var needsTwoNode = files.Members.Count == 2
+            && files.Corosync?.Section("quorum")?["two_node"] != "1"
+            && files.Corosync?.Section("device") is null;
+        var remedy = needsTwoNode
+            ? "set two_node: 1 in corosync.conf, and no-quorum-policy=stop"
+            : "set no-quorum-policy=stop";
+        yield return Finding.Warning(policy, Problem, remedy);
     }
 }

@@ -7,15 +7,15 @@ internal static class SingleLink
 {
     public static Check Check { get; } = new("single-link", Find);
 
-    private static IEnumerable<Finding> Find(ClusterFiles files) =>
-        files.Corosync is { } corosync && corosync.Nodes.FirstOrDefault() is { } first
-            && corosync.Nodes.All(node => node.Values.Keys.Count(CorosyncFile.IsAddress) < 2)
-            ?
-            [
-                corosync.Warning(
-                    first.Line,
-                    "the nodes have one link, so a broken cable costs a node",
-                    "give every node a ring1_addr in another network"),
-            ]
-            : [];
+    private static IEnumerable<Finding> Find(ClusterFiles files)
+    {
+        if (files.Corosync is not { } corosync || corosync.Nodes.FirstOrDefault() is not { } first) return [];
+        var hasSecondLink = corosync.Nodes.Any(node => node.Values.Keys.Count(CorosyncFile.IsAddress) >= 2);
+        if (hasSecondLink) return [];
+        var warning = corosync.Warning(
+            first.Line,
+            "the nodes have one link, so a broken cable costs a node",
+            "give every node a ring1_addr in another network");
+        return [warning];
+    }
 }

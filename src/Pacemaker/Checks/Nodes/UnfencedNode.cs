@@ -14,6 +14,7 @@ internal static class UnfencedNode
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from node in In(files)
         where !HasWatchdogs(files)
+        // No enabled device can fence the node, so a device that is found here is disabled.
         let disabled = files.FenceDevices.FirstOrDefault(device => Reaches(files, device, node))
         select Finding.Error(
             node,
@@ -34,14 +35,19 @@ internal static class UnfencedNode
     /// Whether SBD's watchdog covers all nodes. SBD fences each node that has no device, unless a <c>fence_watchdog</c>
     /// device lists the nodes.
     /// </summary>
-    private static bool HasWatchdogs(ClusterFiles files) =>
-        files.Option("stonith-watchdog-timeout") is { } wait && files.IsOn("have-watchdog", otherwise: true)
-        && CibValue.Timeout(ClusterFiles.Text(wait, "value").TrimStart('-')) is not null
-        && files.FenceDevices.All(device => files.TypeOf(device) != FencingDevice.WatchdogAgent);
+    private static bool HasWatchdogs(ClusterFiles files)
+    {
+        if (files.Option("stonith-watchdog-timeout") is not { } wait) return false;
+        if (!files.IsOn("have-watchdog", otherwise: true)) return false;
+        // A negative timeout also enables the watchdog: Pacemaker then derives the time from SBD's.
+        var timeout = CibValue.Timeout(ClusterFiles.Text(wait, "value").TrimStart('-'));
+        if (timeout is null) return false;
+        return files.FenceDevices.All(device => files.TypeOf(device) != FencingDevice.WatchdogAgent);
+    }
 
     /// <summary>
-    /// Whether the device may be able to fence the node. A device without a host list, or with a host check other than
-    /// static-list, is assumed to be, because it is queried for its nodes or fences any node.
+    /// Returns whether the device may be able to fence the node. A device without a host list, or with a host check
+    /// other than static-list, counts as able, because it is either queried for its nodes or fences any node.
     /// </summary>
     public static bool Reaches(ClusterFiles files, XElement device, XElement node) =>
         files.Parameter(device, "pcmk_host_check") is not (null or "static-list")

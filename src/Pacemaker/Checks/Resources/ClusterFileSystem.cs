@@ -16,6 +16,7 @@ internal static class ClusterFileSystem
         if (mounts.Count == 0) yield break;
         var dlms = model.Primitives
             .Where(each => each is { Type: "controld" or "dlm" or "dlm.service", IsCloned: true }).ToList();
+        // 'waits' tells whether the orders make the start of the mount wait for the start of the DLM.
         foreach (var (mount, waits) in model.PlannedOrder.Test(mounts, each => new(dlms, "start", each, "start")))
         {
             var site = new MistakeSite(mount);

@@ -10,9 +10,9 @@ internal static class FenceWithoutFencing
         where !files.IsOn("stonith-enabled", otherwise: true)
         from operation in files.Operations(resource)
         where ClusterFiles.Text(operation, "on-fail") == "fence"
+        let action = ClusterFiles.Text(operation, "name")
         select Finding.Error(
             operation,
-            $"a failed {ClusterFiles.Text(operation, "name")} of '{
-                ClusterFiles.IdOf(resource)}' is to fence its node, but fencing is off",
+            $"a failed {action} of '{ClusterFiles.IdOf(resource)}' is to fence its node, but fencing is off",
             $"set {files.OptionNameInFile("stonith-enabled")}=true, or another on-fail");
 }

@@ -16,6 +16,7 @@ internal static class ForcedReturn
         if (model.Input.Nodes.Count(node => node.Kind != NodeKind.Remote) < 2) return [];
         return from each in model.Locations
                where each.Location is { Score: >= Score.Infinity, Role: Role.Unknown, Node: not null }
+               // The constraints that 'crm_resource --move' leaves behind are reported by LeftoverMove.
                where !each.Location.Id.StartsWith("cli-", StringComparison.Ordinal) && !each.Resource.HasInstances
                select Mistake.Warning(
                    new(each.Resource) { Constraint = each.Location },

@@ -24,7 +24,8 @@ internal static class ShortTimeout
             foreach (var action in Actions)
             {
                 if (action is "promote" or "demote" && !resource.IsPromotable) continue;
-                // A missing monitor is reported by another check.
+                // Null stands for an action without an operation, which runs with the default timeout. A missing
+                // monitor does not run at all, and is reported by another check.
                 OperationDefinition?[] operations =
                     [.. resource.Definition.Operations.Where(each => each.Name == action)];
                 if (operations.Length == 0 && action != "monitor") operations = [null];

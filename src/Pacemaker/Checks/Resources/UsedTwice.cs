@@ -5,6 +5,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class UsedTwice
 {
+    /// <summary>The agents, each with the parameter that names what only one resource may manage.</summary>
     private static readonly (string Agent, string Parameter)[] Exclusive =
     [
         ("IPaddr2", "ip"), ("IPaddr", "ip"), ("IPv6addr", "ipv6addr"), ("Filesystem", "device"), ("LVM", "volgrpname"),
@@ -30,6 +31,7 @@ internal static class UsedTwice
     /// </summary>
     private static IEnumerable<(ModelResource First, ModelResource Second)> Overlaps(List<ModelResource> users)
     {
+        // The key for a resource that names no logical volume, and so uses the whole volume group, device or address.
         const string whole = "";
         var byVolume = new Dictionary<string, ModelResource>(StringComparer.Ordinal);
         foreach (var user in users)
