@@ -5,8 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Adds a final, long-lasting fault to a run of a <see cref="ReferenceArchitecture"/>. The fault starts once the
-/// cluster has recovered from the random faults, and outlasts every configured timer, so that invariant L11 applies to
-/// it.
+/// cluster has recovered from the random faults, and outlasts every configured timer, so that invariant L11
+/// (<c>served-during-faults</c>) applies to it. The steps are written as fragments of scenario YAML.
 /// </summary>
 internal sealed class LastingFaults(ClusterConfiguration cluster, RandomSource random)
 {
@@ -24,6 +24,7 @@ internal sealed class LastingFaults(ClusterConfiguration cluster, RandomSource r
     private string Lasts => "for: " + TimeText.Write(
         RecoveryBound.OfNodes(cluster) + cluster.Resources.Max(each => each.StartTimeout + each.StopTimeout) + Margin);
 
+    /// <summary>The keys of <c>fail-resource</c> that select the resource on its primary or active node.</summary>
     private string Victim => $"id: {_resource}, node: "
         + (cluster.Resources[cluster.FindResource(_resource)].IsPromotable ? "primary" : "owner") + $"({_resource})";
 

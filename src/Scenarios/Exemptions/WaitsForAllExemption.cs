@@ -12,14 +12,21 @@ internal static class WaitsForAllExemption
     { AwaitsOperator = true };
 
     /// <summary>
-    /// Excuses, for L1, an incomplete core in which no node is quorate. One quorate node ends the exemption, because it
-    /// has seen all nodes or knows the others to be off, and passes that on.
+    /// For invariant L1 (<c>converges</c>): excuses a core that lacks a member and in which no node is quorate. One
+    /// quorate node ends the exemption, because it has seen all nodes or knows the others to be off, and passes that
+    /// on.
     /// </summary>
-    public static bool Excuses(ITruth truth, NodeSet core) =>
-        (truth.Cluster.Quorum.WaitForAll || truth.Cluster.Quorum.TwoNode) && core != truth.Cluster.MemberNodes
-        && core.Where(truth.Quorate).IsEmpty && truth.Exempts(Definition);
+    public static bool Excuses(ITruth truth, NodeSet core)
+    {
+        var waitsForAll = truth.Cluster.Quorum.WaitForAll || truth.Cluster.Quorum.TwoNode;
+        var isMemberMissing = core != truth.Cluster.MemberNodes;
+        return waitsForAll && isMemberMissing && core.Where(truth.Quorate).IsEmpty && truth.Exempts(Definition);
+    }
 
-    /// <summary>For L2: returns whether <c>wait-for-all</c> explains why a restarted node lacks quorum.</summary>
+    /// <summary>
+    /// For invariant L2 (<c>no-needless-fencing</c>): returns whether <c>wait-for-all</c> explains why a restarted node
+    /// lacks quorum.
+    /// </summary>
     /// <param name="hasRestarted">The node has not had quorum in its present incarnation.</param>
     public static bool CoversLostQuorum(ITruth truth, bool hasRestarted, NodeSet healthy) =>
         truth.Cluster.Quorum.WaitForAll && hasRestarted && !healthy.Contains(truth.Cluster.MemberNodes);

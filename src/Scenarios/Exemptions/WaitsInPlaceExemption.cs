@@ -16,6 +16,7 @@ internal static class WaitsInPlaceExemption
         + "resource that does not run may so hold a node, or its capacity, against such an instance or what is tied to "
         + "one.");
 
+    /// <summary>Returns whether this exemption can explain why the group does not run.</summary>
     public static bool Covers(RecoveryCase recovery, ResourceGroup group) => KeepsFirstChoice(recovery.Truth, group)
         && (FollowsOneThatWaits(recovery.Truth, group) || MayWaitElsewhere(recovery, group));
 
@@ -38,15 +39,25 @@ internal static class WaitsInPlaceExemption
     private static bool KeepsFirstChoice(ITruth truth, ResourceGroup group) =>
         TiedGroups.Of(group, truth.Cluster).Exists(each => each.Instance is not null);
 
-    private static bool FollowsOneThatWaits(ITruth truth, ResourceGroup group) => truth.Cluster.Colocations.Any(each =>
-        group.Has(each.Dependent) && Math.Abs(each.Score) >= Score.Infinity
-        && MayWaitInPlace(truth, truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)]));
+    /// <summary>Returns whether a mandatory colocation or anti-colocation ties the group to one that may wait.</summary>
+    private static bool FollowsOneThatWaits(ITruth truth, ResourceGroup group) =>
+        truth.Cluster.Colocations.Any(colocation =>
+            group.Has(colocation.Dependent)
+            && Math.Abs(colocation.Score) >= Score.Infinity
+            && MayWaitInPlace(truth, truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)]));
 
-    /// <summary>An interleaved instance may be given a node on which the other clone does not run.</summary>
-    private static bool MayWaitElsewhere(RecoveryCase recovery, ResourceGroup group) =>
-        group.CloneOptions is { IsInterleaved: true } && group.Members[0].MaxActive < recovery.Core.Count
-        && Placers.OrdersBefore(group, recovery.Truth.Cluster).Any(order =>
+    /// <summary>
+    /// Returns whether an instance of an interleaved clone may have been assigned to a node on which the clone that it
+    /// is ordered after does not run, so that it waits there.
+    /// </summary>
+    private static bool MayWaitElsewhere(RecoveryCase recovery, ResourceGroup group)
+    {
+        if (group.CloneOptions is not { IsInterleaved: true }) return false;
+        var hasFewerInstancesThanNodes = group.Members[0].MaxActive < recovery.Core.Count;
+        if (!hasFewerInstancesThanNodes) return false;
+        return Placers.OrdersBefore(group, recovery.Truth.Cluster).Any(order =>
             order.Kind == OrderKind.Mandatory && !recovery.Runnable.PlacesOfFirst(order).Contains(recovery.Core));
+    }
 
     /// <summary>
     /// Returns whether the group may be assigned to a node on which it waits without running. As in Pacemaker, a group
@@ -56,12 +67,21 @@ internal static class WaitsInPlaceExemption
     /// <param name="followers">
     /// The groups already visited by the recursion, because colocations may form a cycle.
     /// </param>
-    private static bool MayWaitInPlace(ITruth truth, ResourceGroup group, params int[] followers) =>
-        !followers.Contains(group.Index) && truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
-        && (Placers.OrdersBefore(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)
-            || truth.Cluster.Colocations.Any(each => each.Score >= Score.Infinity && group.Has(each.Dependent)
-                && MayWaitInPlace(
-                    truth,
-                    truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)],
-                    [.. followers, group.Index])));
+    private static bool MayWaitInPlace(ITruth truth, ResourceGroup group, params int[] followers)
+    {
+        if (followers.Contains(group.Index)) return false;
+        var hasInactiveInstance = truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive;
+        if (!hasInactiveInstance) return false;
+        if (Placers.OrdersBefore(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)) return true;
+
+        // The group also waits if it must run together with a group that waits.
+        foreach (var colocation in truth.Cluster.Colocations)
+        {
+            if (colocation.Score < Score.Infinity || !group.Has(colocation.Dependent)) continue;
+            var primary = truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)];
+            if (MayWaitInPlace(truth, primary, [.. followers, group.Index])) return true;
+        }
+
+        return false;
+    }
 }

@@ -15,12 +15,16 @@ internal static class WeighedPlacementExemption
         + "with locations. For a primary also by any location, ticket or dependency. One change excuses no move "
         + "of a resource there and back.");
 
-    /// <summary>Excuses, for L2, the stop of a healthy resource after a recent change.</summary>
+    /// <summary>
+    /// For invariant L2 (<c>no-needless-fencing</c>): excuses the stop of a healthy resource after a recent change.
+    /// </summary>
     /// <param name="groups">The group that stops, and those that affect its placement.</param>
     public static bool ExcusesStop(ITruth truth, StopCauses causes, IEnumerable<ResourceGroup> groups) =>
         groups.Any(group => IsWeighed(truth, group)) && causes.MayCauseMove && truth.Exempts(Definition);
 
-    /// <summary>Excuses, for L5, the demotion of a healthy primary after a recent change.</summary>
+    /// <summary>
+    /// For invariant L5 (<c>no-needless-demotion</c>): excuses the demotion of a healthy primary after a recent change.
+    /// </summary>
     /// <param name="tied">The group of the primary, followed by those that are tied to it.</param>
     public static bool ExcusesDemotion(ITruth truth, StopCauses causes, List<ResourceGroup> tied)
     {

@@ -13,12 +13,18 @@ internal static class ZonesNotStoredExemption
         "Nodes without any evidence of a cluster found it by a plain majority that loses by its zones, which then "
         + "counts until it has stored them. Below protocol level 4 so does each first start and recovery.");
 
+    /// <summary>Returns whether the view may have quorum by a plain majority, although the zone rules deny it.</summary>
     /// <param name="hasPlainBeginning">
     /// Whether the cluster had quorum below protocol level 4, or its founders have no majority when counted by zones.
     /// </param>
-    public static bool Excuses(IServiceTruth truth, View view, bool hasPlainBeginning) =>
-        (view.Level < FeatureLevel.FoundingZones || hasPlainBeginning)
-        && truth.Exemptions.Quorums is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
-        && truth.Configurations.Any(file => MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0)
-        && truth.Exempts(Definition);
+    public static bool Excuses(IServiceTruth truth, View view, bool hasPlainBeginning)
+    {
+        var mayIgnoreZones = view.Level < FeatureLevel.FoundingZones || hasPlainBeginning;
+        if (!mayIgnoreZones) return false;
+        var isFoundingOrRecovering =
+            truth.Exemptions.Quorums is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true };
+        if (!isFoundingOrRecovering) return false;
+        var hasPlainMajority = truth.Configurations.Any(file => MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0);
+        return hasPlainMajority && truth.Exempts(Definition);
+    }
 }

@@ -1,6 +1,8 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>expect</c>: what a scenario claims.</summary>
+/// <summary>
+/// Reads the <c>expect</c> section of a scenario file: the invariants, claims and limits that its runs must satisfy.
+/// </summary>
 internal sealed class ExpectationsReader(
     ReadContext context, Testbed testbed, IReadOnlyList<Workload> workloads, IReadOnlyList<Step> steps)
 {
@@ -12,6 +14,7 @@ internal sealed class ExpectationsReader(
     /// <summary>The step index of a claim or window edge that refers to no step.</summary>
     private const int NoStep = -1;
 
+    /// <summary>Invariant names that are recognized, but rejected as not supported.</summary>
     private static readonly string[] Later = ["virtual-synchrony", "total-order", "config-agreement"];
 
     private readonly List<Claim> _claims = [];
@@ -40,6 +43,7 @@ internal sealed class ExpectationsReader(
         };
     }
 
+    /// <summary>Returns the invariants to check, and the subset of them that the scenario lists by name.</summary>
     private (IReadOnlyList<Promise> Judged, IReadOnlyList<Promise> Named) ReadInvariants(YamlNode? node)
     {
         if (node is null) return (testbed.Promises, []);
@@ -59,6 +63,7 @@ internal sealed class ExpectationsReader(
         return ([.. judged], [.. testbed.AllPromises.Where(named.Contains)]);
     }
 
+    /// <summary>Reads <c>no-exemptions</c>: the invariants that must hold without any exemption.</summary>
     private IReadOnlyList<Promise> ReadUnexcused(YamlNode? node, IReadOnlyList<Promise> judged)
     {
         (string, Promise?)[] known = [.. testbed.AllPromises.Select(each => (each.Word, each))];

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>history</c> of <c>expect</c>: which checker judges what the clients of a workload saw.</summary>
+/// <summary>
+/// Reads an entry of <c>expect.history</c> in a scenario file, which names a workload and the consistency check to run
+/// on the operations of its clients.
+/// </summary>
 internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload> workloads)
 {
     /// <param name="readId">Reads the claim's id, and returns its argument if the claim has none.</param>
@@ -27,7 +30,6 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
     }
 
     /// <summary>Returns the index of the named workload, or -1 after an error.</summary>
-
     private int ReadWorkload(YamlNode? node)
     {
         if (context.Values.Scalar(node, "'workload'") is not { } name) return -1;

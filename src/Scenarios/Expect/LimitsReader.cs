@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>limits</c>: bounds on numbers over all seeds.</summary>
+/// <summary>
+/// Reads <c>expect.limits</c> of a scenario file: bounds on statistics of a metric, such as its p99, over all seeds.
+/// </summary>
 internal sealed class LimitsReader(ReadContext context, Testbed testbed)
 {
     private static readonly string[] Statistics = ["p50", "p90", "p95", "p99", "max", "min", "mean"];
@@ -48,6 +50,7 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
         return null;
     }
 
+    /// <summary>Parses <c>max</c>, <c>min</c>, <c>mean</c>, or <c>p1</c> to <c>p99</c>; null for another key.</summary>
     private static (Statistic Statistic, int Percentile)? StatisticOf(string key)
     {
         switch (key)

@@ -1,8 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The physical operations from which a scenario's verbs are built. Each world declares which of them it cannot
-/// perform, and why.
+/// The physical operations from which the steps of a scenario are built. Each test environment (the simulator or the
+/// lab) declares which of them it cannot perform, and why.
 /// </summary>
 internal enum Act
 {

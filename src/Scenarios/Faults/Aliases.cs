@@ -30,11 +30,12 @@ internal static class Aliases
     private static readonly string[] Endings = [Renamed, Regrouped, Replaced];
 
     /// <summary>Returns the scenario's original id for an id from any revision of the cluster file.</summary>
-    public static string Original(string id, ClusterConfiguration cluster) =>
-        cluster.FindGroupWith(id) < 0
-        && Array.Find(Endings, each => id.EndsWith(each, StringComparison.Ordinal)) is { } ending
-            ? id[..^ending.Length]
-            : id;
+    public static string Original(string id, ClusterConfiguration cluster)
+    {
+        if (cluster.FindGroupWith(id) >= 0) return id;
+        var ending = Array.Find(Endings, each => id.EndsWith(each, StringComparison.Ordinal));
+        return ending is null ? id : id[..^ending.Length];
+    }
 
     /// <summary>Returns the original agent of a resource that may have been replaced.</summary>
     public static string AgentOf(Resource resource) =>
@@ -70,6 +71,7 @@ internal static class Aliases
         resource.IsDatabase || resource.Watch.TakesReports || resource.Watch.IsPassive
         || resource.Parameters.Any(parameter => parameter.Key == "rep_mode");
 
+    /// <summary>Returns the cluster file with the group's ids changed everywhere that they occur.</summary>
     public static ClusterConfiguration Apply(AliasKind kind, ResourceGroup group, ClusterConfiguration file)
     {
         var ids = IdsOf(kind, group);

@@ -113,6 +113,7 @@ public sealed record ClusterChange
                 : cluster.Timing with { Token = Token, Consensus = new TimeSpan(Token.Ticks / 5 * 6) },
             Groups = GroupsOf(cluster),
             Fencing = devices,
+            // Keep only the fencing levels whose devices all still exist and still cover the level's target.
             Topology =
             [
                 .. from level in cluster.Topology
@@ -133,6 +134,7 @@ public sealed record ClusterChange
     {
         var given = Quorum ?? cluster.Quorum;
         var isPair = IsPair ?? (given.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(one => one == 1));
+        // If two-node is switched on or off, wait-for-all follows it unless the change says otherwise.
         var waitsForAll = WaitsForAll ?? (isPair == given.TwoNode ? given.Waits : isPair);
         var plain = QuorumOptions.Exactly(isPair, waitsForAll);
         if (isPair) return plain;

@@ -1,8 +1,11 @@
 namespace Ocf.Scenarios;
 
-/// <summary>How a second cluster with the same name and key has come about.</summary>
+/// <summary>How a second cluster with the same name and key was created, for the <c>copy-cluster</c> step.</summary>
 internal enum CopyKind
 {
+    /// <summary>A backup was restored on other machines, as in a drill.</summary>
     Restored,
+
+    /// <summary>The disk of a member was cloned, and the clone starts alone.</summary>
     Cloned,
 }

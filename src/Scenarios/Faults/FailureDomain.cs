@@ -22,7 +22,8 @@ internal enum FailureDomainKind
 }
 
 /// <summary>
-/// Describes what a fault takes away from a cluster. L11 uses it to decide whether the cluster must keep serving.
+/// Describes which components a fault makes unavailable. Invariant L11 (<c>served-during-faults</c>) uses it to decide
+/// whether the cluster must keep serving.
 /// </summary>
 /// <param name="SyncTime">How long a write to a disk may take from then on.</param>
 internal readonly record struct FailureDomain(
@@ -40,5 +41,6 @@ internal readonly record struct FailureDomain(
         from == NodeSelector.All ? new(FailureDomainKind.SharedPart) : Of(from);
 }
 
+/// <summary>Records when a fault was injected, and which components it affects.</summary>
 /// <param name="At">In ticks since the run began.</param>
 internal readonly record struct InjectedFault(long At, FailureDomain Domain);

@@ -10,6 +10,7 @@ namespace Ocf.Scenarios;
 /// <param name="CloneMax">The new <c>clone-max</c>; zero leaves it unchanged.</param>
 internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, int CloneMax)
 {
+    /// <summary>The error message with which the simulator and the lab refuse such a change in a normal run.</summary>
     public const string WhyOnlyCompared =
         "the checkers judge by the groups of the scenario, so only 'ocf real compare' plays 'groups'";
 
@@ -19,9 +20,10 @@ internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, in
     public ClusterConfiguration AppliedTo(ClusterConfiguration file)
     {
         var changed = file.Groups.First(each => each.Id == Id);
+        var members = Members?.Select(id => changed.Members.First(it => it.Id == id)) ?? changed.Members;
         Resource[] kept =
         [
-            .. from each in Members?.Select(id => changed.Members.First(it => it.Id == id)) ?? changed.Members
+            .. from each in members
                select CloneMax > 0 && each.CloneOptions is { } clone
                    ? each with { CloneOptions = clone with { Max = CloneMax } }
                    : each,

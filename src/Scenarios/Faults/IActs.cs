@@ -4,10 +4,10 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The operations that a scenario's verbs can perform on a cluster from outside, and the queries that they need beyond
-/// <see cref="IFacts"/>. The simulator and the lab implement it. The world reports what happens to a machine, and the
-/// verb reports what the scenario or an operator does. A world that cannot perform an operation declares so before the
-/// run, and is never asked for it.
+/// The operations that the steps of a scenario can perform on a cluster from outside, and the queries that they need
+/// beyond <see cref="IFacts"/>. The simulator and the lab implement it. The implementation reports what happens to a
+/// machine, and the step reports what the scenario or an operator does. An implementation that cannot perform an
+/// operation declares so before the run, and is never asked for it.
 /// </summary>
 internal interface IActs
 {

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Changes the cluster file of a run. Each method returns why nothing is applied, or null.</summary>
+/// <summary>
+/// Changes the cluster file during a scenario run. The methods that return a string return the reason why nothing was
+/// applied, or null on success.
+/// </summary>
 internal interface IClusterEditor
 {
     /// <summary>Applies a change in place of the previous one. Edits that were added stay in effect.</summary>

@@ -10,6 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class OperatorIntent(ClusterConfiguration cluster)
 {
+    // With colocations or clones, the standby of any single node can affect what runs.
     private readonly bool _isEachNodeNeeded =
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);
 
@@ -53,11 +54,19 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         var isAboutNode = kind.Subject == OperatorSubject.Node;
         if (overtakes) _open.Add(SettingKeyOf(action, node, subject));
         else _open.Remove(SettingKeyOf(action, node, subject));
-        if (action == OperatorAction.Ban) _banned[subject] += node;
-        if (action == OperatorAction.Unmove && !overtakes) _banned[subject] = NodeSet.Empty;
+
         if (action == OperatorAction.Ban)
+        {
+            _banned[subject] += node;
+            // A ban with a lifetime may expire at any time, so it is not certain.
             _surelyBanned[subject] = hasLifetime ? _surelyBanned[subject] - node : _surelyBanned[subject] + node;
-        if (action == OperatorAction.Unmove) _surelyBanned[subject] = NodeSet.Empty;
+        }
+        else if (action == OperatorAction.Unmove)
+        {
+            if (!overtakes) _banned[subject] = NodeSet.Empty;
+            _surelyBanned[subject] = NodeSet.Empty;
+        }
+
         var group = isAboutNode ? "" : cluster.Groups[subject].Id;
         _state = _state.After(epoch: 0, action, node, group);
         // Nodes under maintenance count too, because nothing can be demanded of them either.
@@ -77,6 +86,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public bool IsLeftAlone(int group, NodeId node) =>
         !_state.IsManaged(cluster.Groups[group]) || IsInMaintenance(node);
 
+    /// <summary>Returns whether the last commands leave the group started, but an earlier one may undo them.</summary>
     public bool IsWantedInDoubt(int group) => _isWanted[group] && !IsWanted(group);
 
     public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
@@ -96,6 +106,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         _open.Contains((OperatorAction.Standby, node.Index)) || _open.Contains((OperatorAction.Maintenance, node.Index))
         || _open.Contains((OperatorAction.Lock, node.Index));
 
+    /// <summary>Returns whether the group is certainly meant to be started and managed.</summary>
     public bool IsWanted(int group) => _isWanted[group]
         && !_open.Contains((OperatorAction.Disable, group)) && !_open.Contains((OperatorAction.Unmanage, group));
 

@@ -8,6 +8,7 @@ internal sealed class DeviceFault(DeviceFaultKind how, int? count, SpanDistribut
 {
     public DeviceFaultKind How { get; } = how;
 
+    /// <summary>How many more requests the fault affects; null for no limit.</summary>
     public int? Remaining { get; set; } = count;
 
     public SpanDistribution Takes { get; } = takes;
@@ -30,6 +31,7 @@ internal sealed class AgentFault(int resource, AgentAction action, ResourceFault
 
     public ResourceFaultKind How { get; } = how;
 
+    /// <summary>How many more calls the fault affects; null for no limit.</summary>
     public int? Remaining { get; set; } = count;
 
     public int ExitCode { get; init; }

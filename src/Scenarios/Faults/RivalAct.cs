@@ -1,9 +1,12 @@
 namespace Ocf.Scenarios;
 
-/// <summary>What happens at the other sites of the arbitrated tickets.</summary>
+/// <summary>What the <c>other-site</c> step does at the other sites that compete for the arbitrated tickets.</summary>
 internal enum RivalAct
 {
+    /// <summary>The other sites reach no arbiter.</summary>
     Cut,
+
+    /// <summary>The other sites lose power.</summary>
     Crash,
     AcquireTicket,
 }

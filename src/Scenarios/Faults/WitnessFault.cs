@@ -2,14 +2,26 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
+/// <summary>The faults that the <c>fail-witness</c> step can inject.</summary>
 internal enum WitnessFaultKind
 {
+    /// <summary>The arbiter crashes, and restarts when the fault ends. A disk answers with errors.</summary>
     Down,
+
+    /// <summary>Requests wait, and are executed when the fault ends, even if they have timed out.</summary>
     Hang,
+
+    /// <summary>Requests and answers are lost.</summary>
     Cut,
     Slow,
+
+    /// <summary>Each write succeeds, but then the arbiter restarts, or the disk reports an error.</summary>
     CrashOnWrite,
+
+    /// <summary>The witness loses its stored state.</summary>
     Wipe,
+
+    /// <summary>The heuristics fail.</summary>
     Heuristics,
 }
 
@@ -19,6 +31,10 @@ internal enum WitnessFaultKind
 internal sealed record WitnessFault(
     WitnessFaultKind How, string Name = "", NodeSet? From = null, SpanDistribution? Takes = null)
 {
-    public bool Affects(string name, NodeId? node = null) =>
-        (Name == "" || Name == name) && (From is not { } nodes || (node is { } one && nodes.Contains(one)));
+    public bool Affects(string name, NodeId? node = null)
+    {
+        if (Name != "" && Name != name) return false;
+        if (From is not { } nodes) return true;
+        return node is { } one && nodes.Contains(one);
+    }
 }

@@ -1,9 +1,9 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A property of group communication (paper 4.3.3), following the survey of Chockler, Keidar and Vitenberg. Each
-/// callback examines an event before the event is applied, and returns a sentence that describes the violation, or
-/// null.
+/// A property of group communication (paper 4.3.3), following the survey of Chockler, Keidar and Vitenberg.
+/// <c>GroupJudge</c> passes each event to the matching callback before it applies the event. The callback returns a
+/// sentence that describes the violation, or null.
 /// </summary>
 /// <param name="Id">The name of the rule in reports and commands.</param>
 public sealed record GroupRule(string Id, string Sentence)

@@ -7,7 +7,8 @@ namespace Ocf.Scenarios;
 /// </param>
 internal sealed class SeenMessage(GroupSentEntry sent, SeenProcess sender, int number, VectorClock past)
 {
-    // One bit per process, set once the message was delivered to that process. A shift counts modulo 64, so shifting by the process index selects the bit within its word.
+    // One bit per process, set once the message was delivered to that process. C# masks the shift count of a ulong to
+    // six bits, so shifting by the process index selects the bit within its word.
     private ulong[] _hearers = [];
 
     public string Name => sent.Message;

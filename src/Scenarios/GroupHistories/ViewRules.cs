@@ -37,6 +37,8 @@ internal static class ViewRules
         OnView = (process, view, entry) =>
         {
             var together = entry.Together;
+            // A member of the transitional set must be in the new view and, unless it is the process itself, in the
+            // previous one.
             var stranger = together?.FirstOrDefault(name =>
                 !view.Members.Contains(name) || (name != $"{process}" && process.View?.Members.Contains(name) != true));
             if (stranger is not null)

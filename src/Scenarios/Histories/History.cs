@@ -9,7 +9,7 @@ public sealed class History
     private readonly List<HistoryEntry> _entries = [];
     private readonly List<HistoryOperation> _operations = [];
 
-    // Looked up, never enumerated.
+    // The operation in progress of each process. It is never enumerated, so its order cannot affect a result.
     private readonly Dictionary<long, HistoryOperation> _underWay = [];
 
     public IReadOnlyList<HistoryEntry> Entries => _entries;

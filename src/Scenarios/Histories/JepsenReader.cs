@@ -68,6 +68,7 @@ public static class JepsenReader
         return type == EntryType.Invoke ? model.Refuse(history.Operations[^1]) : null;
     }
 
+    /// <summary>Returns a string property without the colon of a Clojure keyword; null if there is none.</summary>
     private static string? TextOf(JsonElement entry, string key) =>
         entry.TryGetProperty(key, out var value) && value.ValueKind == JsonValueKind.String
             ? value.GetString()?.TrimStart(':')

@@ -38,8 +38,9 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
     }
 
     /// <summary>
-    /// Builds the finding for a failed check. The misfit is the first operation that fits into no order. The operations that completed before it can be linearized, so a
-    /// second search finds such an order, and the finding reports it with the resulting state.
+    /// Builds the finding for a failed check. The misfit is the first operation that fits into no order. The operations
+    /// that completed before it can be linearized, so a second search finds such an order, and the finding reports it
+    /// with the resulting state.
     /// </summary>
     private HistoryFinding Explain(
         string key, List<HistoryOperation> operations, ISequentialModel made, HistoryOperation misfit)

@@ -77,6 +77,7 @@ public sealed class SerialHistory
             {
                 if (read.Count > 0) yield return new Dependency(read[^1], reader, key, IsOverwritten: false);
                 var list = lists.GetValueOrDefault(key, []);
+                // The reader precedes the writer of the first value that it has not seen.
                 var next = read.Count < list.Count ? [list[read.Count]] : unread[key].Select(each => each.Value);
                 foreach (var writer in next)
                     if (writer != reader)
@@ -88,13 +89,16 @@ public sealed class SerialHistory
     private static string Describe(IReadOnlyList<Dependency> cycle)
     {
         var overwritten = cycle.Count(each => each.IsOverwritten);
-        var name = overwritten == 0 ? "circular information"
-            : cycle.All(each => each.Key == cycle[0].Key) ? "lost update"
-            : overwritten == 1 ? "read skew"
-            : "write skew";
-        return $"{name}: " + string.Join(", and ", cycle.Select(each => each.IsOverwritten
+        string name;
+        if (overwritten == 0) name = "circular information";
+        else if (cycle.All(each => each.Key == cycle[0].Key)) name = "lost update";
+        else if (overwritten == 1) name = "read skew";
+        else name = "write skew";
+
+        var edges = cycle.Select(each => each.IsOverwritten
             ? $"{each.Before} has read '{each.Key}' without {each.After}"
-            : $"{each.After} has read {each.Before} in '{each.Key}'"));
+            : $"{each.After} has read {each.Before} in '{each.Key}'");
+        return $"{name}: " + string.Join(", and ", edges);
     }
 
     private static string TextOf(IReadOnlyList<string> list) => $"[{string.Join(' ', list)}]";

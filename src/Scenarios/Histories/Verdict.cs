@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>How a claim came out.</summary>
+/// <summary>The result of checking a claim, an invariant or a history.</summary>
 public enum Verdict
 {
     Held,

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Reports timeline events for the components that slices add, by watching values in their status. Works in both the
-/// simulator and the lab.
+/// Watches numbers in the status of the components that testbed slices add, and reports a timeline event whenever one
+/// changes. Works in both the simulator and the lab.
 /// </summary>
 internal sealed class ComponentStory(
     IFacts facts, IReadOnlyList<Telling> tellings, Action<NodeId?, Happening> report)

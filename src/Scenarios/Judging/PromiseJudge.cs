@@ -17,7 +17,8 @@ public sealed class PromiseJudge
     private readonly Expectations _expect;
     private readonly Action<string> _report;
 
-    // A checker is enabled if the scenario expects its invariant. The others only keep the run going until they are satisfied.
+    // A checker is enabled if the scenario expects its invariant. The others only keep the run going until they are
+    // satisfied.
     private readonly List<(Promise Invariant, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
 
@@ -67,12 +68,12 @@ public sealed class PromiseJudge
     public void Excuse(Verb fault)
     {
         foreach (var excuse in _testbed.Excuses)
-            if (excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false
-                && excuse.Name != _exemptions.Denied)
-            {
-                _excuses.RemoveAll(each => ReferenceEquals(each.Excuse, excuse));
-                _excuses.Add((excuse, _truth.Now));
-            }
+        {
+            var applies = excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false;
+            if (!applies || excuse.Name == _exemptions.Denied) continue;
+            _excuses.RemoveAll(each => ReferenceEquals(each.Excuse, excuse));
+            _excuses.Add((excuse, _truth.Now));
+        }
     }
 
     /// <summary>Runs the checkers that depend on the changed aspects of the cluster.</summary>
@@ -82,9 +83,11 @@ public sealed class PromiseJudge
         _truth.Availability.Observe(_truth, changed);
         // The exemption for an undetectable fault ends once all nodes have settled after it, unless data was damaged.
         for (var i = _excuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
-            if (_excuses[i].Since < _exemptions.Settling.WholeHorizon
-                && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
-                _excuses.RemoveAt(i);
+        {
+            var haveAllSettled = _excuses[i].Since < _exemptions.Settling.WholeHorizon;
+            if (haveAllSettled && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true) _excuses.RemoveAt(i);
+        }
+
         foreach (var (invariant, checker, isOn) in _checkers)
         {
             if (!isOn || (checker.Judges & changed) == 0) continue;
@@ -95,6 +98,7 @@ public sealed class PromiseJudge
         _exemptions.Judging = null;
     }
 
+    /// <summary>Runs the enabled checkers that must be called periodically, even if nothing changes.</summary>
     internal void Poll()
     {
         foreach (var (invariant, checker, isOn) in _checkers)
@@ -135,6 +139,7 @@ public sealed class PromiseJudge
             }
 
             isComplete = false;
+            // The deadline counts from the later of the last boot and the last time that this checker was satisfied.
             var from = _completeAt.TryGetValue(checker, out var at) && at > _bootTook ? at : _bootTook;
             var waited = sinceLastFault - from - _truth.Cluster.Properties.FencingTimeout;
             if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(invariant, missing);
@@ -145,7 +150,7 @@ public sealed class PromiseJudge
         return isComplete;
     }
 
-    /// <summary>Returns whether invariant L1 is checked and not yet satisfied.</summary>
+    /// <summary>Returns whether invariant L1 (<c>converges</c>) is checked and not yet satisfied.</summary>
     internal bool LacksService() => Lacks(ResourcesTestbed.Converges);
 
     /// <summary>Returns whether the given invariant is checked and not yet satisfied.</summary>
@@ -258,6 +263,7 @@ public sealed class PromiseJudge
         return missing;
     }
 
+    /// <summary>Returns the name of the exemption in force for the invariant, unless the scenario forbids it.</summary>
     private string? ExcuseOf(Promise invariant) =>
         _expect.Named.Contains(invariant) || _expect.Unexcused.Contains(invariant) ? null : FindExcuse(invariant);
 
@@ -277,9 +283,9 @@ public sealed class PromiseJudge
         var refused = refusedExcuse ?? _exemptions.RefusedTo(invariant.Id);
         _violations[invariant.Id] =
             new Violation(invariant.Kind, new TimeSpan(_truth.Now), offence, isBeyond) { RefusedExemption = refused };
-        var remark = isBeyond ? ", which no cluster could keep under these faults"
-            : refused is not null ? $", which the exemption {refused} would excuse"
-            : "";
+        var remark = "";
+        if (isBeyond) remark = ", which no cluster could keep under these faults";
+        else if (refused is not null) remark = $", which the exemption {refused} would excuse";
         _report($"{invariant.Id} is broken{remark}: {offence}");
     }
 }

@@ -16,17 +16,28 @@ public sealed record PromiseResult(Promise Promise, Violation? Violation, bool I
     /// <summary>The parts of the invariant that the test environment lacks the facts to check.</summary>
     internal IReadOnlyList<string> UnjudgedParts { get; init; } = [];
 
-    public Judgement Judgement => Verdict == Verdict.Failed ? Judgement.Failed
-        : Verdict == Verdict.Undecided || Exemptions.Count > 0 || UnjudgedParts.Count > 0 ? Judgement.NotJudged
-        : IsExercised ? Judgement.Held
-        : Judgement.NotExercised;
+    public Judgement Judgement
+    {
+        get
+        {
+            if (Verdict == Verdict.Failed) return Judgement.Failed;
+            if (Verdict == Verdict.Undecided || Exemptions.Count > 0 || UnjudgedParts.Count > 0)
+                return Judgement.NotJudged;
+            return IsExercised ? Judgement.Held : Judgement.NotExercised;
+        }
+    }
 
     /// <summary>
     /// The verdict that decides whether the run passes: held, unless the invariant failed or is undecided.
     /// </summary>
-    public Verdict Verdict => Violation is { IsBeyondBudget: false } ? Verdict.Failed
-        : IsUnknown || Pending is not null ? Verdict.Undecided
-        : Verdict.Held;
+    public Verdict Verdict
+    {
+        get
+        {
+            if (Violation is { IsBeyondBudget: false }) return Verdict.Failed;
+            return IsUnknown || Pending is not null ? Verdict.Undecided : Verdict.Held;
+        }
+    }
 }
 
 /// <summary>A violation of an invariant, with its time and explanation.</summary>

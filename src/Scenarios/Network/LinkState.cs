@@ -80,6 +80,7 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
             IsCutUntilRepaired |= fault.Cut && !fault.IsFlapping;
         }
 
+        // The probability that a packet is lost on every network.
         var onAll = _losses.Aggregate(Both);
         IsHealthy = onAll == Probability.Never && _faults.TrueForAll(fault => fault.OfOneNetwork is not null);
         CommonLoss = Quality.Loss;

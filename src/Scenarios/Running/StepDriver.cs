@@ -4,7 +4,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Runs the steps of a scenario when their triggers fire (see <see cref="Trigger"/> and <see cref="Repeat"/>), in the
-/// simulator or the lab. A step is armed when the previous one has run, or by its own start time. It then waits for its condition and delay, fires once for each repetition, and is finished when its last execution has ended. Each step has its own stream of random numbers.
+/// simulator or the lab. A step is armed when the previous one has run, or by its own start time. It then waits for its
+/// condition and delay, fires once for each repetition, and is finished when its last execution has ended. Each step
+/// has its own stream of random numbers.
 /// </summary>
 internal sealed class StepDriver
 {
@@ -67,7 +69,8 @@ internal sealed class StepDriver
         if (index >= _steps.Length) return;
         var state = _steps[index];
         var trigger = state.Step.Trigger;
-        if ((trigger.At ?? trigger.From) is not null || state.IsBoundToAnother || state.IsArmed) return;
+        var hasOwnStartTime = (trigger.At ?? trigger.From) is not null;
+        if (hasOwnStartTime || state.IsBoundToAnother || state.IsArmed) return;
         state.IsArmed = true;
         if (trigger.When is { } condition) Await(state, condition);
         else FireAfter(state);
@@ -146,7 +149,9 @@ internal sealed class StepDriver
         }
     }
 
-    /// <summary>Starts the steps that repeat during this one, and arms the next step unless it must wait for this one to finish.</summary>
+    /// <summary>
+    /// Starts the steps that repeat during this one, and arms the next step unless it must wait for this one to finish.
+    /// </summary>
     private void ArmFollowingSteps(StepState state)
     {
         foreach (var other in _steps)

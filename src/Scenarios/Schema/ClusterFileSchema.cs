@@ -8,6 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class ClusterFileSchema
 {
+    /// <summary>The outer schema. Its properties and definitions are copied from the scenario schema.</summary>
     private const string Own = """
         {
           "$schema": "http://json-schema.org/draft-07/schema#",
@@ -21,6 +22,7 @@ public static class ClusterFileSchema
         }
         """;
 
+    /// <summary>Matches true, false, y, yes, n, no, on, off, 0 and 1, in any case.</summary>
     private const string FlagPattern =
         "^([Tt][Rr][Uu][Ee]|[Ff][Aa][Ll][Ss][Ee]|[Yy]([Ee][Ss])?|[Nn][Oo]?|[Oo][Nn]|[Oo][Ff][Ff]|[01])$";
 
