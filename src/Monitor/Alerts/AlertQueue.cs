@@ -19,6 +19,7 @@ internal sealed class AlertQueue
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
+
     // Lets one call of the agent run at a time, whether for a queued alert or for a test.
     private readonly SemaphoreSlim _turn = new(1);
     private readonly Channel<PendingAlert> _waiting;

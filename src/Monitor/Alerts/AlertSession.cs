@@ -25,6 +25,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
 
     private readonly SemaphoreSlim _sending = new(1);
     private ulong _lastCall = OfferCall;
+
     // The node's reason for refusing this monitor, or empty if it has not refused.
     private string _refusal = "";
 

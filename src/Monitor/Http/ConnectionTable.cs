@@ -9,6 +9,7 @@ namespace Ocf.Monitor;
 internal sealed class ConnectionTable
 {
     private readonly Lock _gate = new();
+
     // The open connections, with the one that has been idle longest first.
     private readonly List<ConnectionContext> _open = [];
     private readonly HashSet<string> _busy = [];

@@ -15,6 +15,7 @@ internal sealed class SharedReading(
 
     private readonly Lock _gate = new();
     private Task<Reading>? _reading;
+
     // The last successful read. It is served, marked with the problem, while the node does not answer.
     private volatile Reading _lastGood = new(Snapshot.None, time.GetTimestamp());
 

@@ -44,6 +44,7 @@ internal sealed class PcsSetup
             if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", first.With("auto_tie_breaker=1"));
             else if (nodes.Count == 2) Set("quorum", first.With("two_node=1"));
         }
+
         foreach (var section in _settings.GroupBy(each => each.Section, each => each.Pair))
             Write(section.Key, [.. section]);
         foreach (var (index, node) in nodes.Index())

@@ -13,6 +13,7 @@ internal static partial class PcsWrapping
     private const int MaxLength = 64 << 10;
     private const int ChildIndent = 2;
     private const int RestIndent = 4;
+
     /// <summary>The number of physical lines after which an unclosed parenthesis no longer continues a line.</summary>
     private const int MaxUnfinishedParts = MaxLength / 64;
 
