@@ -6,13 +6,15 @@ using Ocf.Real;
 
 namespace Ocf.Mpi;
 
-/// <summary>The process of a rank, with its standard streams and PMI socket. These close with the proxy.</summary>
+/// <summary>
+/// The process of one MPI rank, with its standard streams and PMI socket. They stay open until the proxy exits.
+/// </summary>
 internal sealed class RankProcess
 {
     /// <summary>The capacity of a pipe, so that no read splits a line that the rank wrote at once.</summary>
     private const int ChunkSize = 64 << 10;
 
-    /// <summary>The largest pipe of an unprivileged process has 1 MiB.</summary>
+    /// <summary>Limits the final reads of a pipe. The largest pipe of an unprivileged process holds 1 MiB.</summary>
     private const int MaxChunksInPipe = 16;
 
     private const string SearchPath = "PATH=/usr/local/bin:/usr/bin:/bin";
@@ -34,14 +36,17 @@ internal sealed class RankProcess
 
     private readonly TaskCompletionSource<int> _exit = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _killed = new();
+
+    // Our ends of the rank's standard input, output and error, indexed by descriptor.
     private readonly PipeStream[] _pipes;
     private readonly int _id;
 
     /// <exception cref="IOException">The machine lacks processes, memory or descriptors.</exception>
     public RankProcess(MpiJob job, int rank, RankUser user)
     {
-        const int unix = 1, stream = 1;
+        const int unix = 1, stream = 1; // AF_UNIX, SOCK_STREAM
         Rank = rank;
+        // These become the child's descriptors 0 to 3: the standard streams and the PMI socket.
         var theirs = new int[4];
         var sockets = new int[2];
         _pipes =
@@ -55,8 +60,8 @@ internal sealed class RankProcess
         theirs[3] = sockets[1];
         _id = Spawn.Detached(SpecOf(job, rank, user), theirs);
         foreach (var descriptor in theirs) Libc.Close(descriptor);
-        if (_id < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_id));
-        if (rank != 0) _pipes[0].Dispose();
+        if (_id < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_id)); // A failure is a negated errno.
+        if (rank != 0) _pipes[0].Dispose(); // Only rank 0 gets standard input.
     }
 
     public int Rank { get; }
@@ -83,19 +88,21 @@ internal sealed class RankProcess
         }
     }
 
+    /// <summary>Kills the rank's process group, and stops waiting for its output.</summary>
     public void Kill()
     {
         Libc.Signal(-_id, Libc.Kill);
         _killed.Cancel();
     }
 
-    /// <param name="input">Empty to close the rank's input.</param>
-    /// <returns>False if the rank has closed it.</returns>
+    /// <summary>Writes to the rank's standard input, or closes it if <paramref name="input"/> is empty.</summary>
+    /// <returns>False if the rank has closed its end.</returns>
     public async Task<bool> TryWriteAsync(ReadOnlyMemory<byte> input, CancellationToken ending)
     {
         try
         {
-            await (input.IsEmpty ? _pipes[0].DisposeAsync() : _pipes[0].WriteAsync(input, ending));
+            if (input.IsEmpty) await _pipes[0].DisposeAsync();
+            else await _pipes[0].WriteAsync(input, ending);
             return true;
         }
         catch (IOException)
@@ -104,18 +111,27 @@ internal sealed class RankProcess
         }
     }
 
-    /// <summary>What the rank writes to a descriptor. A chunk is valid until the next one.</summary>
+    /// <summary>Yields what the rank writes to a descriptor. Each chunk is valid only until the next is read.</summary>
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(int descriptor)
     {
         var pipe = _pipes[descriptor];
         var buffer = new byte[ChunkSize];
-        while (await ReadUntilKilledAsync(pipe, buffer) is > 0 and var count) yield return buffer.AsMemory(..count);
+        while (true)
+        {
+            var count = await ReadUntilKilledAsync(pipe, buffer);
+            if (count <= 0) break;
+            yield return buffer.AsMemory(..count);
+        }
 
         // A daemon of the rank may keep the pipe open, so only what is there now is read.
         var handle = (int)pipe.SafePipeHandle.DangerousGetHandle();
         Check(Libc.SetFlags(handle, Libc.SetStatusFlags, Libc.NonBlocking));
-        for (var i = 0; i < MaxChunksInPipe && (int)Libc.Read(handle, buffer, ChunkSize) is > 0 and var count; i++)
+        for (var i = 0; i < MaxChunksInPipe; i++)
+        {
+            var count = (int)Libc.Read(handle, buffer, ChunkSize);
+            if (count <= 0) break;
             yield return buffer.AsMemory(..count);
+        }
     }
 
     private async Task<int> ReadUntilKilledAsync(PipeStream pipe, byte[] buffer)
@@ -157,7 +173,10 @@ internal sealed class RankProcess
         Span<int> ends = stackalloc int[2];
         Check(Libc.Pipe(ends, Libc.CloseOnExec));
         Libc.SetOwner(ends[0], user.Id, user.Group); // Only the owner can open /dev/stdout.
-        (var ours, theirs) = direction == PipeDirection.In ? (ends[0], ends[1]) : (ends[1], ends[0]);
+        var readEnd = ends[0];
+        var writeEnd = ends[1];
+        var ours = direction == PipeDirection.In ? readEnd : writeEnd;
+        theirs = direction == PipeDirection.In ? writeEnd : readEnd;
         return new AnonymousPipeClientStream(direction, new SafePipeHandle(ours, ownsHandle: true));
     }
 

@@ -6,7 +6,7 @@ namespace Ocf.Mpi;
 /// <summary>The account under which a launcher runs ranks.</summary>
 internal sealed record RankUser(string Name, uint Id, uint Group, string Home)
 {
-    /// <summary>Runs the command that follows irrevocably as this user, and at a low priority.</summary>
+    /// <summary>A command prefix that runs the command after it as this user, for good, at a low priority.</summary>
     public string[] Wrapper =>
     [
         "chrt", "--other", "0", "nice", "-n", "10",
@@ -19,7 +19,8 @@ internal sealed record RankUser(string Name, uint Id, uint Group, string Home)
         var entry = Libc.FindUser(name);
         if (entry == 0)
             throw new CommandFailure(ExitCode.Usage, $"--user: there is no user '{name}'; create one with useradd");
-        var (id, group) = unchecked(((uint)Marshal.ReadInt32(entry, idAt), (uint)Marshal.ReadInt32(entry, groupAt)));
+        var id = unchecked((uint)Marshal.ReadInt32(entry, idAt));
+        var group = unchecked((uint)Marshal.ReadInt32(entry, groupAt));
         if (id == 0 || group == 0)
             throw new CommandFailure(
                 ExitCode.Usage, $"--user: '{name}' has root's user or group id; name an unprivileged user");

@@ -8,14 +8,19 @@ namespace Ocf.Native;
 /// </summary>
 internal abstract class CallbackStream(Session session) : SessionHandle(session)
 {
-    private const int MaxBacklogBytes = 64 << 20, CallbackBytes = 256;
+    private const int MaxBacklogBytes = 64 << 20;
+
+    /// <summary>The overhead that is counted for each pending callback, besides its data.</summary>
+    private const int CallbackBytes = 256;
 
     // Completes when the first callback is posted. If it fails before that, nothing is ever posted.
     private readonly TaskCompletionSource<bool> _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
     private long _backlogBytes;
 
-    /// <summary>Returns the handle once the first callback is pending. After a failure no callback comes.</summary>
+    /// <summary>
+    /// Starts the stream, and returns the handle once the first callback is pending. If it throws, no callback follows.
+    /// </summary>
     public int Open(TimeSpan timeout)
     {
         Open();
@@ -25,6 +30,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         }
         catch (Exception fault)
         {
+            // If a callback was posted just in time, the open counts as successful.
             if (!FailUnlessStarted(fault)) return Id;
             Cancel();
             throw;
@@ -57,9 +63,11 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         if (!FailUnlessStarted(fault)) PostLoss(fault, OnEnd);
     }
 
+    /// <summary>Queues a callback whose data takes <paramref name="bytes"/> bytes of the backlog.</summary>
     protected void Post(int bytes, Action callback)
     {
-        if (Interlocked.Add(ref _backlogBytes, bytes + CallbackBytes) > MaxBacklogBytes)
+        var backlogBytes = Interlocked.Add(ref _backlogBytes, bytes + CallbackBytes);
+        if (backlogBytes > MaxBacklogBytes)
         {
             Lose(new ErrnoException(Errno.ENOBUFS, "64 MiB of callbacks were pending; call ocf_dispatch sooner"));
             return;
@@ -77,6 +85,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         }
     }
 
+    /// <summary>Makes the open fail. Returns false if that is too late, because a callback has been posted.</summary>
     private bool FailUnlessStarted(Exception fault)
     {
         lock (_gate) return _first.TrySetException(fault) || _first.Task.IsFaulted;

@@ -4,7 +4,8 @@ using Ocf.Groups;
 namespace Ocf.Native;
 
 /// <summary>
-/// Blocking calls that distinguish lost quorum from a lost node, which the .NET client's exceptions do not.
+/// Extension methods for the blocking calls of the C API. They distinguish lost quorum from a lost node, which the .NET
+/// client's exceptions do not.
 /// </summary>
 internal static class ServiceCalls
 {
@@ -46,6 +47,9 @@ internal static class ServiceCalls
             }
         }, timeout, awaited);
 
+    /// <summary>
+    /// Translates an exception of the .NET client into one with an error number. Returns it unchanged if none applies.
+    /// </summary>
     public static async Task<Exception> ExplainAsync(this Session session, Exception fault)
     {
         if (fault is OutcomeUnknownException && await HasNodeEndedAsync(session))

@@ -36,8 +36,10 @@ internal sealed class Session : IDisposable
                 return;
             }
 
-            Stack = new OcfStack(_cluster = new Cluster(_socket));
-            _ = EndAfterAsync(WatchNodeAsync(Wait(_cluster.ConnectAsync, ConnectTimeout)));
+            _cluster = new Cluster(_socket);
+            Stack = new OcfStack(_cluster);
+            var connection = Wait(_cluster.ConnectAsync, ConnectTimeout);
+            _ = EndAfterAsync(WatchNodeAsync(connection));
         }
         catch
         {
@@ -49,8 +51,10 @@ internal sealed class Session : IDisposable
     public Cluster Cluster => _cluster ?? throw new ErrnoException(
         Errno.ENOTSUP, "this call needs an Ocf node; Corosync serves only membership, quorum and groups");
 
+    /// <summary>The cluster stack, Ocf or Corosync, that serves membership, quorum and groups.</summary>
     public IStack Stack { get; }
 
+    /// <summary>The queue of callbacks that <c>ocf_dispatch</c> runs.</summary>
     public Mailbox Mailbox { get; }
 
     /// <summary>
@@ -67,9 +71,10 @@ internal sealed class Session : IDisposable
     /// <summary>
     /// Blocks the calling thread until the call completes. The timeout or the end of the session cancels the call.
     /// </summary>
-    /// <param name="awaited">
-    /// What the timeout message says was awaited, if the call waits for more than the node and quorum.
-    /// </param>
+    /// <remarks>
+    /// <paramref name="awaited"/> names in the timeout message what the call waits for, if that is more than the node
+    /// and quorum.
+    /// </remarks>
     public T Wait<T>(Func<CancellationToken, Task<T>> call, TimeSpan timeout, string? awaited = null)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ended);
@@ -119,6 +124,7 @@ internal sealed class Session : IDisposable
         return corosync;
     }
 
+    /// <summary>Tracks whether the node has quorum, for timeout messages. Completes when the connection ends.</summary>
     private async Task WatchNodeAsync(Connection connection)
     {
         using (connection)

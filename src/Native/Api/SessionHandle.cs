@@ -12,6 +12,8 @@ internal abstract class SessionHandle(Session session)
     private CancellationTokenRegistration _onEnded;
     private CancellationTokenRegistration _onClosed;
     private volatile Exception? _loss;
+
+    // Set once the client must get no more callbacks: the handle is closed, or its loss has been reported.
     private volatile bool _isSilent;
     private bool _isClosed;
 
@@ -21,6 +23,7 @@ internal abstract class SessionHandle(Session session)
 
     protected CancellationToken Stopped => _stop.Token;
 
+    /// <summary>Registers the handle, starts its background task, and returns its id for the C client.</summary>
     public int Open()
     {
         Id = Handles.Add(this);
@@ -31,6 +34,7 @@ internal abstract class SessionHandle(Session session)
         return Id;
     }
 
+    /// <summary>Closes the handle, and waits a limited time for the background task to release what it holds.</summary>
     public void Close()
     {
         Cancel();
@@ -54,6 +58,7 @@ internal abstract class SessionHandle(Session session)
     {
     }
 
+    /// <summary>Records the first failure of an open handle, reports it, and stops the background task.</summary>
     protected void Lose(Exception fault)
     {
         // The end of the session waits for this lock, so that its mailbox fails only after the callback is posted.
@@ -109,10 +114,12 @@ internal abstract class SessionHandle(Session session)
         lost(Posix.Report(fault));
     }));
 
+    /// <summary>Closes the handle without waiting for the background task.</summary>
     protected void Cancel()
     {
         _isSilent = true;
-        if (Interlocked.Exchange(ref _isClosed, true)) return;
+        var wasClosed = Interlocked.Exchange(ref _isClosed, true);
+        if (wasClosed) return;
         Handles.TryRemove(Id);
         _onClosed.Unregister();
         _onEnded.Unregister();

@@ -28,6 +28,8 @@ internal abstract class CorosyncHandle : IDisposable
     /// </summary>
     private const int MaxReadsPerDispatch = 16;
 
+    private const int AnswerPollMilliseconds = 5;
+
     private readonly PolledSocket _socket;
     private readonly Dictionary<ulong, Action<ClientTold>> _calls = [];
     private readonly Queue<Action> _pending = [];
@@ -36,7 +38,11 @@ internal abstract class CorosyncHandle : IDisposable
     private ulong _lastCall;
     private Exception? _failure;
     private volatile bool _isDisposed;
+
+    // Whether the client has asked for the descriptor, and so probably polls it from a main loop.
     private bool _isPolled;
+
+    // Whether a request is under way whose only purpose is to make the descriptor readable.
     private bool _isWaking;
 
     protected CorosyncHandle() => _socket = new PolledSocket(SocketPath);
@@ -59,6 +65,7 @@ internal abstract class CorosyncHandle : IDisposable
     /// </summary>
     protected virtual bool IsCallbackImminent => false;
 
+    /// <summary>Returns the descriptor that the client polls for pending callbacks.</summary>
     public int ShareFd()
     {
         _isPolled = true;
@@ -84,7 +91,8 @@ internal abstract class CorosyncHandle : IDisposable
     {
         lock (Gate)
         {
-            _calls[++_lastCall] = onAnswer;
+            _lastCall++;
+            _calls[_lastCall] = onAnswer;
             Send(new ClientAsk(_lastCall, request));
             return _lastCall;
         }
@@ -110,7 +118,8 @@ internal abstract class CorosyncHandle : IDisposable
     /// <summary>Handles answers until the condition holds, which is checked under <see cref="Gate"/>.</summary>
     public void Await(Func<bool> condition)
     {
-        for (var deadline = Environment.TickCount64 + TimeoutMilliseconds; ;)
+        var deadline = Environment.TickCount64 + TimeoutMilliseconds;
+        while (true)
         {
             bool hasRead;
             lock (Gate)
@@ -124,16 +133,21 @@ internal abstract class CorosyncHandle : IDisposable
 
             // Wait only briefly, because another thread may read the answer. A descriptor that is held readable cannot
             // be polled for new data.
-            if (!_socket.IsHeld) _socket.Poll(milliseconds: 5);
+            if (!_socket.IsHeld) _socket.Poll(AnswerPollMilliseconds);
             else if (!hasRead) Thread.Sleep(1);
         }
     }
 
+    /// <summary>
+    /// Reads from the node and runs callbacks on the calling thread: one, all that are available, or all until the
+    /// handle is finalized, depending on the mode.
+    /// </summary>
     public CsError Dispatch(DispatchMode mode)
     {
         var isSingle = mode is DispatchMode.One or DispatchMode.OneNonblocking;
         if (!isSingle && mode is not (DispatchMode.All or DispatchMode.Blocking)) return CsError.InvalidParam;
-        for (var (reads, wasReadable) = (0L, false); ; reads++)
+        var wasReadable = false;
+        for (var reads = 0L; ; reads++)
         {
             bool hasRead;
             lock (Gate)
@@ -142,7 +156,8 @@ internal abstract class CorosyncHandle : IDisposable
                 if (reads == 0) wasReadable = _socket.IsHeld;
             }
 
-            if ((RunPending(isSingle) && isSingle) || _isDisposed) break;
+            var hasRunCallback = RunPending(isSingle);
+            if ((hasRunCallback && isSingle) || _isDisposed) break;
             if (mode == DispatchMode.All && (!hasRead || reads == MaxReadsPerDispatch)) break;
             if (hasRead) continue;
             // A main loop dispatches one callback whenever the descriptor is readable. Not every answer yields one, so
@@ -197,6 +212,7 @@ internal abstract class CorosyncHandle : IDisposable
             if (_failure is not null || !_socket.Fill()) return false;
             while (_socket.Next() is { } response)
             {
+                // No call has the number 0, so such a response is a refusal that concerns the whole connection.
                 if (response.Call == 0) throw new CsException(CsError.NotSupported, response.Why);
                 if (!_calls.TryGetValue(response.Call, out var onAnswer)) continue;
                 if (response.IsLast) _calls.Remove(response.Call);
@@ -223,18 +239,26 @@ internal abstract class CorosyncHandle : IDisposable
         }
     }
 
-    /// <summary>Runs at most the callbacks that are pending now. False if there is none.</summary>
+    /// <summary>Runs at most the callbacks that are pending now. Returns false if there is none.</summary>
     private bool RunPending(bool isSingle)
     {
         lock (_running)
         {
             var count = 0;
             var most = isSingle ? 1 : Math.Max(1, _pending.Count);
-            for (; count < most && Take() is { } callback; count++) callback();
+            while (count < most)
+            {
+                var callback = Take();
+                if (callback is null) break;
+                callback();
+                count++;
+            }
+
             return count > 0;
         }
     }
 
+    /// <summary>Returns the next callback, or null. Throws the handle's failure once no callback is left.</summary>
     private Action? Take()
     {
         lock (Gate)
@@ -245,6 +269,7 @@ internal abstract class CorosyncHandle : IDisposable
         }
     }
 
+    /// <summary>Lets the descriptor stop being readable when there is nothing left to dispatch.</summary>
     private void ReleaseIfIdle()
     {
         if (_pending.Count == 0 && _failure is null) _socket.Release();

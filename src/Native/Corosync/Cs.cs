@@ -21,6 +21,7 @@ internal static class Cs
         return CsError.Ok;
     });
 
+    // Posix.Report is called for a CsException too, because it also records the message as the last error.
     private static CsError ErrorOf(Exception fault) => Posix.Report(fault) switch
     {
         _ when fault is CsException known => known.Error,

@@ -52,9 +52,15 @@ internal static class DlmDaemon
     {
         if (!IsThisProcess || group != Group) return;
         foreach (var gone in change.Gone) RecordPeer(gone.Member, wins: false);
-        foreach (var member in change.Members) RecordPeer(member, wins: member.Call.Node.Index < own?.Call.Node.Index);
+        foreach (var member in change.Members)
+        {
+            var hasLowerId = member.Call.Node.Index < own?.Call.Node.Index;
+            RecordPeer(member, wins: hasLowerId);
+        }
+
         // Exit on failure, because with the old value a helper would accept an earlier fencing.
-        if (Libc.SetVariable(DlmPeer.Variable, DlmPeer.Format(Peers.Values), overwrite: 1) != 0) Libc.Exit(1);
+        var result = Libc.SetVariable(DlmPeer.Variable, DlmPeer.Format(Peers.Values), overwrite: 1);
+        if (result != 0) Libc.Exit(1);
     }
 
     /// <summary>
@@ -77,18 +83,21 @@ internal static class DlmDaemon
 
     private static async Task EvictAsync(Cluster cluster, AskDlmRecovery request, CancellationToken ended)
     {
-        for (; !ended.IsCancellationRequested; await Task.Delay(AskDlmRecovery.Interval).ConfigureAwait(false))
+        while (!ended.IsCancellationRequested)
         {
             try
             {
-                var response = (await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false)).Parts[
-                    0];
-                if (response.MayRecover || response.Member > request.Fence) break;
+                var answer = await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false);
+                var response = answer.Parts[0];
+                var hasRestarted = response.Member > request.Fence;
+                if (response.MayRecover || hasRestarted) break;
             }
             catch (Exception)
             {
                 // A busy node is asked again, and the handle notices a dead one itself.
             }
+
+            await Task.Delay(AskDlmRecovery.Interval).ConfigureAwait(false);
         }
 
         Evictions.TryRemove(request, out _);

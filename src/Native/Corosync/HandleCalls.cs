@@ -6,8 +6,9 @@ namespace Ocf.Native;
 /// </summary>
 internal static unsafe class HandleCalls<T> where T : CorosyncHandle
 {
-    /// <param name="handle">Gets the number of the new handle.</param>
-    /// <param name="create">Connects.</param>
+    /// <summary>Connects to the node, and registers the new handle.</summary>
+    /// <param name="handle">Receives the number of the new handle.</param>
+    /// <param name="create">Creates the handle object, which connects.</param>
     /// <param name="start">Makes the first calls. If it throws, the connection is closed.</param>
     public static CsError Initialize(long* handle, Func<T> create, Action<T>? start = null) => Cs.Do(() =>
     {
@@ -19,7 +20,8 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
             KeepOpen(created);
             PacemakerGuard.Attach(created);
             start?.Invoke(created);
-            *handle = created.Id = Handles.Add(created);
+            created.Id = Handles.Add(created);
+            *handle = created.Id;
         }
         catch
         {
@@ -41,6 +43,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
 
     public static CsError Do(long handle, Action<T> call) => Cs.Do(() => call(Handles.Get<T>(handle)));
 
+    /// <summary>Reads a value from the handle, and stores it through the client's pointer.</summary>
     public static CsError Get<TValue>(long handle, TValue* result, Func<T, TValue> read) where TValue : unmanaged =>
         Do(handle, open =>
         {
@@ -48,6 +51,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
             *result = read(open);
         });
 
+    /// <summary>Sends the requests that keep the node from closing or evicting the connection.</summary>
     private static void KeepOpen(T handle)
     {
         var answers = 0;

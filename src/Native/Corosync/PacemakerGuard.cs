@@ -9,11 +9,12 @@ namespace Ocf.Native;
 /// </summary>
 internal static partial class PacemakerGuard
 {
-    private const int DaemonCritical = 3 << 3 | 2;
+    private const int DaemonCritical = 3 << 3 | 2; // The syslog priority LOG_DAEMON | LOG_CRIT.
 
     private static readonly TimeSpan NoWait = TimeSpan.FromMilliseconds(1), Timeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>The name of the program that has loaded this library.</summary>
     public static string Program { get; } = Path.GetFileName(Environment.ProcessPath) ?? "";
 
     /// <summary>
@@ -24,7 +25,8 @@ internal static partial class PacemakerGuard
     {
         if (Program is not ("pacemakerd" or "pacemaker-controld" or "pacemaker-fenced")) return;
         var cluster = new Cluster(handle.SocketPath);
-        _ = WatchAsync(cluster, handle, CheckAsync(cluster, handle.Ended).GetAwaiter().GetResult());
+        var revision = CheckAsync(cluster, handle.Ended).GetAwaiter().GetResult();
+        _ = WatchAsync(cluster, handle, revision);
     }
 
     /// <summary>
@@ -34,8 +36,9 @@ internal static partial class PacemakerGuard
     {
         var status = await cluster.GetStatusAsync(NoWait, explain: null, ended).WaitAsync(Timeout, ended)
             .ConfigureAwait(false);
-        var conflict = status.Details.Devices.Select(device => $"fences with '{device.Id}'")
-            .Concat(status.Resources.Select(resource => $"manages '{resource.Id}'")).FirstOrDefault();
+        var deviceConflicts = status.Details.Devices.Select(device => $"fences with '{device.Id}'");
+        var resourceConflicts = status.Resources.Select(resource => $"manages '{resource.Id}'");
+        var conflict = deviceConflicts.Concat(resourceConflicts).FirstOrDefault();
         if (conflict is null) return status.Details.Revision;
         throw Refuse($"ocf: {Program} must not run here, because Ocf {conflict}; "
             + "disable Pacemaker, or remove 'fencing' and 'resources' from the cluster file");
@@ -54,7 +57,7 @@ internal static partial class PacemakerGuard
 
     private static async Task WatchAsync(Cluster cluster, CorosyncHandle handle, ulong revision)
     {
-        for (; !handle.Ended.IsCancellationRequested; await Task.Delay(PollInterval).ConfigureAwait(false))
+        while (!handle.Ended.IsCancellationRequested)
         {
             try
             {
@@ -71,6 +74,8 @@ internal static partial class PacemakerGuard
             {
                 // A busy node must not cost Pacemaker its membership, and the handle notices a dead one itself.
             }
+
+            await Task.Delay(PollInterval).ConfigureAwait(false);
         }
     }
 

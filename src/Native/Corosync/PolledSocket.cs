@@ -17,6 +17,8 @@ internal sealed class PolledSocket : IDisposable
 
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly ArrayBufferWriter<byte> _outgoing = new();
+
+    // The receive buffer. The bytes from _begin to _end are read but not yet decoded.
     private byte[] _bytes = new byte[4096];
     private int _begin;
     private int _end;
@@ -52,19 +54,27 @@ internal sealed class PolledSocket : IDisposable
         _outgoing.ResetWrittenCount();
         _outgoing.Write(header);
         _outgoing.Write(content);
-        for (var frame = _outgoing.WrittenSpan; !frame.IsEmpty;)
+        var frame = _outgoing.WrittenSpan;
+        while (!frame.IsEmpty)
         {
             var sent = _socket.Send(frame, SocketFlags.None, out var error);
-            if (error == SocketError.Success) frame = frame[sent..];
-            else if (error != SocketError.WouldBlock || !Poll(TimeoutMilliseconds, SelectMode.SelectWrite))
-                throw Ended();
+            if (error == SocketError.Success)
+            {
+                frame = frame[sent..];
+                continue;
+            }
+
+            if (error != SocketError.WouldBlock) throw Ended();
+            var isWritable = Poll(TimeoutMilliseconds, SelectMode.SelectWrite);
+            if (!isWritable) throw Ended();
         }
     }
 
-    /// <summary>Reads without waiting. False if nothing new has come.</summary>
+    /// <summary>Reads into the buffer without waiting. Returns false if nothing new has arrived.</summary>
     public bool Fill()
     {
         MakeRoom();
+        // A held byte is already in the buffer, and is peeked at again into the same position.
         var known = IsHeld ? 1 : 0;
         var room = _bytes.AsSpan(_end - known);
         var count = _socket.Receive(room, SocketFlags.Peek, out var error);
@@ -73,26 +83,30 @@ internal sealed class PolledSocket : IDisposable
         // The held byte hides the end of the stream from a read, but not from an empty write.
         if (count == known) _socket.Send(ReadOnlySpan<byte>.Empty, SocketFlags.None, out error);
         if (error is not (SocketError.Success or SocketError.WouldBlock)) throw Ended();
-        for (var taken = 0; taken < count - 1;) taken += _socket.Receive(room[taken..(count - 1)]);
+        // Consume everything that was peeked at, except for the last byte.
+        var taken = 0;
+        while (taken < count - 1) taken += _socket.Receive(room[taken..(count - 1)]);
         _end = _end + count - known;
         IsHeld = true;
         return count > known;
     }
 
-    /// <summary>The next whole answer that was read, or null.</summary>
+    /// <summary>Decodes the next answer from the buffer. Returns null if no complete one is there.</summary>
     public ClientTold? Next()
     {
         var rest = _bytes.AsSpan(_begin.._end);
         if (rest.Length < ClientFrames.HeaderLength) return null;
-        var end = ClientFrames.HeaderLength + (ClientFrames.LengthOf(rest, ClientFrames.MaxTold) ?? throw Ended());
+        var contentLength = ClientFrames.LengthOf(rest, ClientFrames.MaxTold) ?? throw Ended();
+        var end = ClientFrames.HeaderLength + contentLength;
         if (rest.Length < end) return null;
         _begin += end;
-        return ClientFrames.TryDecode<ClientTold>(
-            rest[ClientFrames.HeaderLength..end], Composition.Codec, out var response)
+        var content = rest[ClientFrames.HeaderLength..end];
+        return ClientFrames.TryDecode<ClientTold>(content, Composition.Codec, out var response)
             ? response
             : throw Ended();
     }
 
+    /// <summary>Consumes the held byte, so that the descriptor is readable only when new data arrives.</summary>
     public void Release()
     {
         if (IsHeld) _socket.Receive(stackalloc byte[1], SocketFlags.None, out _);
@@ -130,6 +144,8 @@ internal sealed class PolledSocket : IDisposable
         var mustGrow = _end == _bytes.Length && (_begin == 1 || _bytes.Length < MaxRead);
         var target = mustGrow ? new byte[2 * _bytes.Length] : _bytes;
         _bytes.AsSpan(_begin.._end).CopyTo(target.AsSpan(1));
-        (_bytes, _begin, _end) = (target, 1, 1 + _end - _begin);
+        _bytes = target;
+        _end = 1 + _end - _begin;
+        _begin = 1;
     }
 }

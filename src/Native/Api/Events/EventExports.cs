@@ -76,6 +76,7 @@ internal static unsafe class EventExports
     public static int GetVersion(int* ver) => Posix.Do(() =>
     {
         Arguments.Require(ver);
+        // The major and minor version of the draft API.
         ver[0] = 0;
         ver[1] = 4;
     });
@@ -85,11 +86,13 @@ internal static unsafe class EventExports
         if (topic == MembershipSource.Name)
         {
             ServiceArguments.Check(wanted is null, "the membership topic takes no filter");
-            return session.Ended.IsCancellationRequested ? throw session.EndedFault() : new MembershipSource(session);
+            if (session.Ended.IsCancellationRequested) throw session.EndedFault();
+            return new MembershipSource(session);
         }
 
         var named = session.Cluster.Topic(topic);
-        return new TopicSource(session.Wait(stop => named.BeginAsync(wanted ?? new(), stop), timeout));
+        var reading = session.Wait(stop => named.BeginAsync(wanted ?? new(), stop), timeout);
+        return new TopicSource(reading);
     }
 
     private static Action<nint>? Wrap(delegate* unmanaged<nint, void> fn) => fn is null ? null : given => fn(given);

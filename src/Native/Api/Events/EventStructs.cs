@@ -4,21 +4,38 @@ using static Ocf.Native.ServiceArguments;
 
 namespace Ocf.Native;
 
-/// <summary><c>oc_ev_event_t</c></summary>
+/// <summary>
+/// The layout of <c>oc_ev_event_t</c>. The <c>Short</c> fields are the 64-bit fields of the same name, cut to 32 bits.
+/// </summary>
 internal readonly record struct CEvent(
     int Size, int Offset, int ShortId, int ShortReference, int ShortNumber, nint Topic, ulong Id, ulong Reference,
     ulong Number, ulong Missed, long Time, nint Subject, nint Publisher, nint Node, nint Context, int Descriptor,
     int Priority, nint Data)
 {
+    /// <summary>Allocates the struct with the event's data right behind it, and returns its address.</summary>
     public static unsafe nint Write(TopicEvent given, int descriptor, nint context, Arena arena)
     {
         byte[] message = [.. new byte[sizeof(CEvent)], .. given.Data.Span];
         var header = (CEvent*)arena.Copy<byte>(message);
         *header = unchecked(new CEvent(
-            message.Length, sizeof(CEvent), (int)given.Id, (int)given.Reference, (int)given.Number,
-            (nint)arena.Text(given.Topic), given.Id, given.Reference, given.Number, given.Missed,
-            given.At?.ToUnixTimeSeconds() ?? 0, (nint)arena.Text(given.Subject), (nint)arena.Text(given.Publisher),
-            (nint)arena.Text(given.Node), context, descriptor, given.Priority, (nint)(header + 1)));
+            Size: message.Length,
+            Offset: sizeof(CEvent),
+            ShortId: (int)given.Id,
+            ShortReference: (int)given.Reference,
+            ShortNumber: (int)given.Number,
+            Topic: (nint)arena.Text(given.Topic),
+            Id: given.Id,
+            Reference: given.Reference,
+            Number: given.Number,
+            Missed: given.Missed,
+            Time: given.At?.ToUnixTimeSeconds() ?? 0,
+            Subject: (nint)arena.Text(given.Subject),
+            Publisher: (nint)arena.Text(given.Publisher),
+            Node: (nint)arena.Text(given.Node),
+            Context: context,
+            Descriptor: descriptor,
+            Priority: given.Priority,
+            Data: (nint)(header + 1)));
         return (nint)header;
     }
 }

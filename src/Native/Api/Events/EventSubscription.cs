@@ -12,6 +12,7 @@ internal sealed class EventSubscription(
     Session session, bool ownsSession, IEventSource source, Action<nint>? callback, nint context)
     : SessionHandle(session)
 {
+    /// <summary>The events that the client has received but not yet marked as done, by their address.</summary>
     private static readonly ConcurrentDictionary<nint, (Arena Memory, TaskCompletionSource Done)> Outstanding = [];
 
     private readonly Mailbox _pending = new();
@@ -24,9 +25,11 @@ internal sealed class EventSubscription(
 
     public int Fd => _pending.Fd;
 
+    /// <summary>Frees an event that the client has marked as done, which lets the next one be delivered.</summary>
     public static void Complete(nint given)
     {
-        ServiceArguments.Check(Outstanding.TryRemove(given, out var held), "this is no event, or it is already done");
+        var isOutstanding = Outstanding.TryRemove(given, out var held);
+        ServiceArguments.Check(isOutstanding, "this is no event, or it is already done");
         held.Memory.Dispose();
         held.Done.SetResult();
     }
@@ -79,6 +82,7 @@ internal sealed class EventSubscription(
         if (ownsSession) Session.Dispose();
     }
 
+    /// <summary>Waits for the next event, and returns the address of its C struct.</summary>
     private nint Take(int milliseconds) => _pending.Dispatch(milliseconds, atMost: 1) > 0
         ? _taken
         : throw new TimeoutException($"no event within {milliseconds} ms");
@@ -90,6 +94,7 @@ internal sealed class EventSubscription(
         Outstanding[_taken] = (arena, done);
     }
 
+    /// <summary>Has the event loop pass the pending event to the subscription's callback, if it has one.</summary>
     private void Notify()
     {
         if (callback is null) return;

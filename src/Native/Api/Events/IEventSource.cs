@@ -2,11 +2,11 @@ using Ocf.Client;
 
 namespace Ocf.Native;
 
-/// <summary>The events of one subscription.</summary>
+/// <summary>Supplies the events that an <see cref="EventSubscription"/> delivers to a C client.</summary>
 internal interface IEventSource
 {
     IAsyncEnumerable<TopicEvent> ReadAsync(CancellationToken cancellation);
 
-    /// <summary>Moves a cursor past an event that is done.</summary>
+    /// <summary>Advances the subscription's cursor, if it has one, past an event that the client has handled.</summary>
     Task AcknowledgeAsync(TopicEvent done, CancellationToken cancellation) => Task.CompletedTask;
 }

@@ -4,10 +4,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Native;
 
-/// <summary>The events of <c>OC_EV_MEMBERSHIP_TOPIC</c>.</summary>
+/// <summary>Presents membership changes as the events of the topic <c>OC_EV_MEMBERSHIP_TOPIC</c>.</summary>
 internal sealed class MembershipSource(Session session) : IEventSource
 {
-    /// <summary>No topic of the replicated state can have a '#' in its name.</summary>
+    /// <summary>The topic's name. It cannot clash with an ordinary topic, whose name may not contain a '#'.</summary>
     public const string Name = "#membership";
 
     public MembershipTopic Topic { get; } = new(session);

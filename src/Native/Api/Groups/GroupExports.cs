@@ -8,7 +8,7 @@ namespace Ocf.Native;
 /// <summary>The functions of <c>ocf/group.h</c>.</summary>
 internal static unsafe class GroupExports
 {
-    private const uint Safe = 2;
+    private const uint Safe = 2; // The flag of ocf_group_send that selects safe instead of agreed delivery.
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_group_join")]
     public static int Join(int session, byte* name, GroupJoinOptions* options, int timeout, nint context) =>

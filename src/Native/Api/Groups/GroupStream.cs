@@ -18,11 +18,17 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
     private Func<byte[], GroupSend, CancellationToken, Task> _send =
         (_, _, _) => throw new ErrnoException(Errno.EBADF, "the group is not joined yet");
 
-    public void Send(byte[] content, GroupSend how, TimeSpan timeout) => Guard(() => Session.Wait(async limit =>
+    public void Send(byte[] content, GroupSend how, TimeSpan timeout)
     {
-        await _send(content, how, limit);
-        return true;
-    }, timeout, "the group to accept the message"));
+        Guard(() => Session.Wait(SendAsync, timeout, "the group to accept the message"));
+
+        // Session.Wait needs a task with a result, which is ignored here.
+        async Task<bool> SendAsync(CancellationToken limit)
+        {
+            await _send(content, how, limit);
+            return true;
+        }
+    }
 
     public void OnConnected(Func<byte[], GroupSend, CancellationToken, Task> send) => _send = send;
 
@@ -32,7 +38,8 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
             if (options.OnMembers == 0) return;
             using var arena = new Arena();
             var change = arena.Copy([Sorted(members), Sorted(joined), Sorted(left)]);
-            ((delegate* unmanaged<int, void*, nint, void>)options.OnMembers)(Id, change, context);
+            var callback = (delegate* unmanaged<int, void*, nint, void>)options.OnMembers;
+            callback(Id, change, context);
 
             CountedArray Sorted(GroupPeer[] peers) =>
                 arena.Counted([.. peers.OrderBy(peer => (peer.Node, peer.Pid, peer.Instance))]);

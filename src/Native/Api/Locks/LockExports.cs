@@ -9,9 +9,12 @@ namespace Ocf.Native;
 internal static unsafe class LockExports
 {
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_open")]
-    public static int Open(int session, byte* lockspace, int timeout) => Posix.Call(() => new LockspaceHandle(
-        Handles.Get<Session>(session), lockspace is null ? "" : Name(lockspace, LockLimits.Space),
-        Arguments.Timeout(timeout)).Id);
+    public static int Open(int session, byte* lockspace, int timeout) => Posix.Call(() =>
+    {
+        var openSession = Handles.Get<Session>(session);
+        var spaceName = lockspace is null ? "" : Name(lockspace, LockLimits.Space);
+        return new LockspaceHandle(openSession, spaceName, Arguments.Timeout(timeout)).Id;
+    });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_close")]
     public static int Close(int lockspace) =>
@@ -67,12 +70,18 @@ internal static unsafe class LockExports
         ? (LockMode)mode
         : throw new ErrnoException(Errno.EINVAL, $"a mode is one of OCF_LOCK_NL to OCF_LOCK_EX, not {mode}");
 
-    private static bool IsAsync(uint flags) =>
-        flags <= 1 ? flags == 1 : throw new ErrnoException(Errno.EINVAL, $"flags are 0 or OCF_LOCK_ASYNC, not {flags}");
+    private static bool IsAsync(uint flags)
+    {
+        const uint asyncFlag = 1;
+        if (flags > asyncFlag) throw new ErrnoException(Errno.EINVAL, $"flags are 0 or OCF_LOCK_ASYNC, not {flags}");
+        return flags == asyncFlag;
+    }
 
+    /// <summary>Copies a new value for the lock. Returns null if the caller passes none.</summary>
     private static Payload? Value(void* value, nuint length) =>
         value is null && length == 0 ? null : new Payload(ServiceArguments.Copy(value, length, LockLimits.Value));
 
+    /// <summary>The layout of the struct that <c>ocf_lock_get</c> fills in.</summary>
     internal struct LockInfo
     {
         public nuint Size;

@@ -36,8 +36,10 @@ internal sealed unsafe class LockHandle
             _space.Add(this);
         }
 
-        if (waiter is null || Await(waiter, timeout, () => BeginRelease(waiter: null, null))) return Id;
-        throw Unanswered(Errno.ETIMEDOUT);
+        if (waiter is null) return Id;
+        var isAnswered = Await(waiter, timeout, giveUp: () => BeginRelease(waiter: null, value: null));
+        if (!isAnswered) throw Unanswered(Errno.ETIMEDOUT);
+        return Id;
     }
 
     public void Convert(LockMode mode, TimeSpan timeout, bool isAsync, Payload? value)
@@ -82,6 +84,7 @@ internal sealed unsafe class LockHandle
 
     private void OnBlocking(LockMode wanted) => Post(_callbacks.Blocking, (int)wanted, () => _lock.Blocks(wanted));
 
+    /// <summary>Reports an operation's result to the blocked caller, or else by the callback 'completed'.</summary>
     private void OnCompleted(TaskCompletionSource<ErrnoException?>? waiter, ErrnoException? fault)
     {
         var hasEnded = _lock.IsEnding;
@@ -111,10 +114,14 @@ internal sealed unsafe class LockHandle
         }
     }
 
-    private TaskCompletionSource<ErrnoException?>? NewWaiter(bool isAsync) =>
-        !isAsync ? new()
-        : _callbacks.Completed != 0 ? null
-        : throw new ErrnoException(Errno.EINVAL, "OCF_LOCK_ASYNC needs the callback 'completed'");
+    /// <summary>Returns what a blocking call waits on, or null for an asynchronous call.</summary>
+    private TaskCompletionSource<ErrnoException?>? NewWaiter(bool isAsync)
+    {
+        if (!isAsync) return new TaskCompletionSource<ErrnoException?>();
+        if (_callbacks.Completed == 0)
+            throw new ErrnoException(Errno.EINVAL, "OCF_LOCK_ASYNC needs the callback 'completed'");
+        return null;
+    }
 
     /// <summary>
     /// Waits for an operation, and throws if it failed. Returns false if it timed out and the node did not even answer
@@ -125,12 +132,19 @@ internal sealed unsafe class LockHandle
         if (!waiter.Task.Wait(timeout)) waiter.Task.Wait(LockspaceClient.AnswerTimeout);
         lock (Gate)
         {
-            if (!waiter.TrySetCanceled()) return waiter.Task.Result is { } fault ? throw fault : true;
-            giveUp?.Invoke();
-            return false;
+            // Cancelling succeeds only if no result has arrived, and keeps a later result from going to this waiter.
+            if (waiter.TrySetCanceled())
+            {
+                giveUp?.Invoke();
+                return false;
+            }
+
+            if (waiter.Task.Result is { } fault) throw fault;
+            return true;
         }
     }
 
+    /// <summary>Queues a call of one of the client's callbacks for the next <c>ocf_dispatch</c>.</summary>
     /// <param name="callback">The C function; zero for none.</param>
     /// <param name="argument">The callback's second argument.</param>
     /// <param name="prepare">Runs at dispatch, and returns false if the notification is outdated.</param>
@@ -142,7 +156,8 @@ internal sealed unsafe class LockHandle
             lock (Gate)
                 if (!_space.Contains(this) || !prepare())
                     return;
-            ((delegate* unmanaged<int, int, nint, void>)callback)(Id, argument, _context);
+            var function = (delegate* unmanaged<int, int, nint, void>)callback;
+            function(Id, argument, _context);
         });
     }
 

@@ -56,10 +56,12 @@ internal sealed class LockspaceHandle
 
     private static async Task<LockspaceClient> OpenAsync(Session session, string name, CancellationToken cancellation)
     {
-        var client = new LockspaceClient(await session.Cluster.ConnectAsync(cancellation).ConfigureAwait(false), name);
+        var connection = await session.Cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        var client = new LockspaceClient(connection, name);
         try
         {
-            if (!await client.TryOpenAsync().WaitAsync(cancellation).ConfigureAwait(false))
+            var exists = await client.TryOpenAsync().WaitAsync(cancellation).ConfigureAwait(false);
+            if (!exists)
                 await client.CreateAsync(isRestricted: false).WaitAsync(cancellation).ConfigureAwait(false);
             return client;
         }

@@ -9,10 +9,16 @@ internal static unsafe class DraftMembershipExports
     [UnmanagedCallersOnly(EntryPoint = "oc_cmp_node_id")]
     public static int CompareNodes(DraftId* left, DraftId* right) => BytesOf(left).SequenceCompareTo(BytesOf(right));
 
-    /// <summary>On x86-64 the two structs fill exactly the six stack words that a forwarder passes on.</summary>
+    /// <summary>
+    /// Orders two views by their numbers: -1, 0 or 1. Returns 2 for different views with the same number. On x86-64 the
+    /// two structs fill exactly the six stack words that a forwarding stub passes on.
+    /// </summary>
     [UnmanagedCallersOnly(EntryPoint = "oc_cmp_uniqueid")]
-    public static int CompareViews(DraftViewId left, DraftViewId right) =>
-        left.Instance != right.Instance ? Math.Sign(left.Instance.CompareTo(right.Instance)) : left == right ? 0 : 2;
+    public static int CompareViews(DraftViewId left, DraftViewId right)
+    {
+        if (left.Instance != right.Instance) return Math.Sign(left.Instance.CompareTo(right.Instance));
+        return left == right ? 0 : 2;
+    }
 
     [UnmanagedCallersOnly(EntryPoint = "oc_localnodeid")]
     public static int LocalNode(DraftId* us, void* handle) => WithNode(() =>
@@ -24,8 +30,12 @@ internal static unsafe class DraftMembershipExports
     });
 
     [UnmanagedCallersOnly(EntryPoint = "oc_member_etype")]
-    public static int Detail(void* data, nuint size) =>
-        Math.Max((int)MembershipDetail.None, Posix.Call(() => (int)MembershipBody.Decode(data, size).Detail));
+    public static int Detail(void* data, nuint size)
+    {
+        var detail = Posix.Call(() => (int)MembershipBody.Decode(data, size).Detail);
+        // This function reports a failure as None, and not as -1.
+        return Math.Max((int)MembershipDetail.None, detail);
+    }
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_member_event")]
     public static int Event(void* data, nuint size) => Posix.Call(() => MembershipBody.Decode(data, size).Event);
@@ -71,10 +81,17 @@ internal static unsafe class DraftMembershipExports
 
     private static ReadOnlySpan<byte> BytesOf(DraftId* id) => new(id, id is null ? 0 : sizeof(DraftId));
 
-    private static DraftId* Nodes(void* data, nuint size, Func<MembershipBody, int> indexOf) =>
-        Posix.Call(() => indexOf(MembershipBody.Decode(data, size))) is >= 0 and var index
-            ? (DraftId*)((MembershipBody*)data + 1) + index
-            : null;
+    /// <summary>
+    /// Returns a pointer into the node ids that follow the event's body, or null on an error. The ids are those of the
+    /// joined, gone and constant nodes, in that order.
+    /// </summary>
+    private static DraftId* Nodes(void* data, nuint size, Func<MembershipBody, int> indexOf)
+    {
+        var index = Posix.Call(() => indexOf(MembershipBody.Decode(data, size)));
+        if (index < 0) return null;
+        var ids = (DraftId*)((MembershipBody*)data + 1);
+        return ids + index;
+    }
 
     private static MembershipBody Full(MembershipBody body) => body.Detail == MembershipDetail.Full
         ? body

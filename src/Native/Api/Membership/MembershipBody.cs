@@ -30,13 +30,14 @@ internal readonly record struct DraftViewId(uint Instance, DraftId Unique);
 internal readonly record struct MembershipBody(
     uint Magic, MembershipDetail Detail, int Event, DraftViewId View, ushort Joined, ushort Gone, ushort Constant)
 {
-    private const uint Signature = 0x4d46434f;
+    private const uint Signature = 0x4d46434f; // "OCFM" in little-endian order.
 
     public static byte[] Encode(ViewDelta delta, MembershipDetail detail)
     {
         var (_, view, joined, gone) = delta;
         ViewNode[] constant = detail == MembershipDetail.Full ? [.. view.Members.Except(joined)] : [];
-        // A node that has left is in no partition, though it keeps the number of its last view.
+        // A node that has left the cluster keeps the number of its last view. It is in no partition, so the unique part
+        // is made from its own id.
         var unique = view.Members is [] ? DraftId.Of(view.Local) : DraftId.Of(view.Founder, view.Number);
         var body = new MembershipBody(
             Signature, detail, delta.Code, new(unchecked((uint)view.Number), unique),
@@ -45,10 +46,17 @@ internal readonly record struct MembershipBody(
         return [.. MemoryMarshal.AsBytes([body]), .. MemoryMarshal.AsBytes(ids.AsSpan())];
     }
 
-    public static unsafe MembershipBody Decode(void* data, nuint size) =>
-        data is not null && size <= int.MaxValue
-        && MemoryMarshal.TryRead<MembershipBody>(new(data, (int)size), out var body) && body.Magic == Signature
-        && (int)size == sizeof(MembershipBody) + (body.Joined + body.Gone + body.Constant) * sizeof(DraftId)
-            ? body
-            : throw new ErrnoException(Errno.EINVAL, "edata and esize are not the data of a membership event");
+    /// <summary>Reads the body from a client's buffer, and throws unless its signature and size are right.</summary>
+    public static unsafe MembershipBody Decode(void* data, nuint size)
+    {
+        if (data is null || size > int.MaxValue) throw InvalidData();
+        if (!MemoryMarshal.TryRead<MembershipBody>(new(data, (int)size), out var body)) throw InvalidData();
+        var idCount = body.Joined + body.Gone + body.Constant;
+        var expectedSize = sizeof(MembershipBody) + idCount * sizeof(DraftId);
+        if (body.Magic != Signature || (int)size != expectedSize) throw InvalidData();
+        return body;
+    }
+
+    private static ErrnoException InvalidData() =>
+        new(Errno.EINVAL, "edata and esize are not the data of a membership event");
 }

@@ -18,11 +18,12 @@ internal static unsafe class MembershipExports
         int session, int timeout, delegate* unmanaged<void*, void*, void> callback, void* context) => Posix.Call(() =>
     {
         Arguments.Require(callback);
-        return new MembershipStream(Handles.Get<Session>(session), (delta, error) =>
+        var stream = new MembershipStream(Handles.Get<Session>(session), (delta, error) =>
         {
             using var arena = new Arena();
             callback(arena.Copy([Encode(delta, error, arena)]), context);
-        }).Open(Arguments.Timeout(timeout));
+        });
+        return stream.Open(Arguments.Timeout(timeout));
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_membership_unwatch")]

@@ -18,6 +18,9 @@ internal sealed class MembershipTopic(Session session)
         _requests.Writer.TryWrite(detail);
     }
 
+    /// <summary>
+    /// Yields an event with the full membership for each request, and one with the requested detail for each new view.
+    /// </summary>
     public async IAsyncEnumerable<(ulong Sequence, byte[] Body)> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation)
     {
@@ -34,7 +37,8 @@ internal sealed class MembershipTopic(Session session)
         {
             while (true)
             {
-                var isRequest = await Task.WhenAny(request, change) == request;
+                var firstCompleted = await Task.WhenAny(request, change);
+                var isRequest = firstCompleted == request;
                 if (isRequest)
                 {
                     detail = await request;
@@ -45,11 +49,17 @@ internal sealed class MembershipTopic(Session session)
                     view = views.Current;
                     change = views.MoveNextAsync().AsTask();
                 }
-                else yield break;
+                else
+                {
+                    yield break;
+                }
+
                 if (detail == MembershipDetail.None) continue;
                 var body = MembershipBody.Encode(history.Add(view), isRequest ? MembershipDetail.Full : detail);
+                // A later request encodes this view again, and must not report its rejoined nodes a second time.
                 view = view with { Rejoined = [] };
-                yield return (++sequence, body);
+                sequence++;
+                yield return (sequence, body);
             }
         }
         finally

@@ -27,6 +27,7 @@ internal static unsafe class SessionQuorumExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_unwatch")]
     public static int Unwatch(int watch) => Posix.Do(() => Handles.Remove<QuorumStream>(watch).Close());
 
+    /// <summary>Waits for the first quorum state that satisfies <paramref name="matches"/>, and returns it.</summary>
     private static bool First(Session session, int timeout, Func<bool, bool> matches, string? awaited = null) =>
         session.Wait(
             limit => session.Stack.WatchQuorumAsync(limit).FirstAsync(matches, limit).AsTask(),

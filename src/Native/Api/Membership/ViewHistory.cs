@@ -10,6 +10,8 @@ namespace Ocf.Native;
 internal sealed class ViewHistory
 {
     private NodeView _previous = NodeView.None;
+
+    // The members of the last view that had quorum, which the drafts call the primary partition.
     private ViewNode[] _primary = [];
 
     public ViewDelta Add(NodeView view)
@@ -23,15 +25,18 @@ internal sealed class ViewHistory
         return delta;
     }
 
+    /// <summary>Returns the final change for a node that has left the cluster: all members are gone.</summary>
     public ViewDelta Evict() =>
         Add(_previous with { IsQuorate = false, Members = [] }) with { Event = MembershipEvent.Evicted };
 
     private static (uint, ulong) KeyOf(ViewNode node) => (node.Id, node.Incarnation);
 
-    private MembershipEvent EventOf(NodeView view) =>
-        !view.IsQuorate ? MembershipEvent.NotPrimary
-        : !_previous.IsQuorate && view.Members.ToHashSet().SetEquals(_primary) ? MembershipEvent.PrimaryRestored
-        : MembershipEvent.NewMembership;
+    private MembershipEvent EventOf(NodeView view)
+    {
+        if (!view.IsQuorate) return MembershipEvent.NotPrimary;
+        var isRestored = !_previous.IsQuorate && view.Members.ToHashSet().SetEquals(_primary);
+        return isRestored ? MembershipEvent.PrimaryRestored : MembershipEvent.NewMembership;
+    }
 }
 
 /// <summary>A view, compared with the previous one.</summary>
@@ -39,6 +44,6 @@ internal sealed record ViewDelta(MembershipEvent Event, NodeView View, ViewNode[
 {
     private const int MembershipClass = 2 << 22;
 
-    /// <summary><c>oc_memb_event_t</c>.</summary>
+    /// <summary>The event as an <c>oc_memb_event_t</c>, whose values start after that of their event class.</summary>
     public int Code => MembershipClass + 1 + (int)Event;
 }

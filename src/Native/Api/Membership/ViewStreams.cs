@@ -3,6 +3,7 @@ namespace Ocf.Native;
 /// <summary>The handle that <c>ocf_membership_watch</c> returns. It makes a callback for each view.</summary>
 internal sealed class MembershipStream(Session session, Action<ViewDelta, Errno> callback) : CallbackStream(session)
 {
+    /// <summary>The size that is counted against the callback backlog for each member of a view.</summary>
     private const int NodeBytes = 64;
 
     // Needs no lock, because only callbacks use it and they run one at a time.

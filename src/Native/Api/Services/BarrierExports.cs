@@ -22,6 +22,7 @@ internal static unsafe class BarrierExports
         var passed = Handles.Get<BarrierHandle>(barrier)
             .Enter(ServiceArguments.OptionalText(text) ?? "", Arguments.Timeout(timeout));
         if (pass is not null) *pass = Results.Give<CBarrierPass>(arena => [CBarrierPass.Of(passed, arena)]);
+        // As with pthread_barrier_wait, one party of each pass gets a different result.
         return passed.IsSerial ? 1 : 0;
     });
 

@@ -22,6 +22,7 @@ internal sealed class BarrierHandle(Session session, ClusterBarrier barrier) : S
 
     protected override async Task HoldAsync()
     {
+        // Disposing the barrier leaves it, which happens once the handle is stopped.
         await using var leaving = barrier;
         await Task.Delay(Timeout.Infinite, Stopped);
     }

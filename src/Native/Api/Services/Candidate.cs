@@ -3,13 +3,14 @@ using Ocf.Client;
 namespace Ocf.Native;
 
 /// <summary>
-/// The handle that <c>ocf_election_join</c> returns. It runs for election, and makes a callback when it wins and when
-/// it is lost.
+/// The handle that <c>ocf_election_join</c> returns. It runs for election, and makes one callback when it wins and
+/// another when it loses the lead or its session.
 /// </summary>
 internal sealed class Candidate(
     Session session, Func<CancellationToken, Task<Hold>> lead, CElectionOptions callbacks, nint context)
     : SessionHandle(session)
 {
+    // Null until the candidate has won.
     private volatile Term? _term;
 
     public ulong GetToken()
@@ -22,7 +23,8 @@ internal sealed class Candidate(
     protected override async Task HoldAsync()
     {
         await using var hold = await lead(Stopped);
-        var term = _term = new Term(hold.Token, hold.Lost);
+        var term = new Term(hold.Token, hold.Lost);
+        _term = term;
         Session.Mailbox.Post(WhileOpen(() => Announce(term)));
         using var over = CancellationTokenSource.CreateLinkedTokenSource(Stopped, term.Lost);
         await Task.Delay(Timeout.Infinite, over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

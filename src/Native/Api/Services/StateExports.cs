@@ -63,7 +63,8 @@ internal static unsafe class StateExports
 
     private static StateWrite ReadWrite(byte* key, byte* value, nuint length)
     {
-        var (name, (text, bytes)) = (Arguments.Text(key), ServiceArguments.Data(value, length));
+        var name = Arguments.Text(key);
+        var (text, bytes) = ServiceArguments.Data(value, length);
         return bytes is null ? new(name, text) : new(name, null, new Payload(bytes));
     }
 

@@ -25,11 +25,15 @@ internal readonly record struct CStateUpdate(
     ulong Revision, nint Entries, nint EntryCount, nint Deleted, nint DeletedCount, int IsSnapshot)
 {
     public static unsafe CStateUpdate Of(StateUpdate update, Arena arena) => new(
-        update.Revision, (nint)arena.Copy<CStateEntry>(CStateEntry.Of(update.Entries, arena)), update.Entries.Count,
-        (nint)arena.Copy<nint>([.. update.Removed.Select(key => (nint)arena.Text(key))]), update.Removed.Count,
-        update.IsWhole ? 1 : 0);
+        Revision: update.Revision,
+        Entries: (nint)arena.Copy<CStateEntry>(CStateEntry.Of(update.Entries, arena)),
+        EntryCount: update.Entries.Count,
+        Deleted: (nint)arena.Copy<nint>([.. update.Removed.Select(key => (nint)arena.Text(key))]),
+        DeletedCount: update.Removed.Count,
+        IsSnapshot: update.IsWhole ? 1 : 0);
 }
 
+/// <summary>The callbacks that a client passes to <c>ocf_state_watch</c>.</summary>
 internal unsafe struct StateCallbacks
 {
     public delegate* unmanaged<int, CStateUpdate*, nint, void> Changed;

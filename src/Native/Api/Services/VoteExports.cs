@@ -17,7 +17,9 @@ internal static unsafe class VoteExports
         var limit = Arguments.Timeout(timeout);
         Arguments.Require(given.Lost, "on_lost");
         Check(given.Weight is >= 0 and <= JoinVoting.MaxWeight, "a weight is from zero to a million");
-        Check(given.Asked is null == (given.Weight == 0), "set weight and on_asked to vote, or neither to subscribe");
+        var hasAskedCallback = given.Asked is not null;
+        var hasWeight = given.Weight != 0;
+        Check(hasAskedCallback == hasWeight, "set weight and on_asked to vote, or neither to subscribe");
         var joined = session.Ask(stop => session.Cluster.JoinVotingAsync(group, text, (int)given.Weight, stop), limit);
         return new VoteHandle(session, joined, given, context).Open();
     });

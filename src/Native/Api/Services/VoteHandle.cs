@@ -27,7 +27,8 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
 
     public void Cast(Ballot ballot, TimeSpan timeout)
     {
-        if (!Guard(() => Session.Ask(stop => group.VoteAsync(ballot, stop), timeout)))
+        var isAccepted = Guard(() => Session.Ask(stop => group.VoteAsync(ballot, stop), timeout));
+        if (!isAccepted)
             throw new ErrnoException(
                 Errno.ESTALE, $"phase {ballot.Phase} of proposal {ballot.Number} does not wait for this voter");
     }
@@ -51,6 +52,10 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
 
     protected override unsafe void OnLost(Exception fault) => PostLoss(fault, callbacks.Lost, context);
 
+    /// <summary>
+    /// Waits for the decision on a proposal, and reports it or its refusal. Any other failure, and an expulsion, ends
+    /// the handle.
+    /// </summary>
     private async Task FinishAsync(Task<VoteDecided> proposed, Action<Errno, VoteDecided?> done)
     {
         try

@@ -27,11 +27,12 @@ internal readonly record struct CProposal(
     {
         if (Flags > (Majority | DefaultApprove | NoVote))
             throw new ErrnoException(Errno.ENOTSUP, $"flags has an unknown bit: 0x{Flags:x}");
-        Check(Has(NoVote) ? PhaseTimeout == 0 : PhaseTimeout > 0,
-            "a proposal has either a phase_timeout above zero, or OCF_PROPOSAL_NO_VOTE");
-        return new(
-            OptionalText((byte*)Text, "text") ?? "", Has(NoVote) ? null : TimeSpan.FromMilliseconds(PhaseTimeout),
-            OptionalText((byte*)State, "state"), Has(DefaultApprove), Has(Majority), Needed, Quorum, Expel);
+        var isTimeoutValid = Has(NoVote) ? PhaseTimeout == 0 : PhaseTimeout > 0;
+        Check(isTimeoutValid, "a proposal has either a phase_timeout above zero, or OCF_PROPOSAL_NO_VOTE");
+        var text = OptionalText((byte*)Text, "text") ?? "";
+        TimeSpan? phaseTimeout = Has(NoVote) ? null : TimeSpan.FromMilliseconds(PhaseTimeout);
+        var state = OptionalText((byte*)State, "state");
+        return new(text, phaseTimeout, state, Has(DefaultApprove), Has(Majority), Needed, Quorum, Expel);
     }
 
     private bool Has(uint flag) => (Flags & flag) != 0;
@@ -60,13 +61,22 @@ internal readonly unsafe record struct CVoteRound(
     ulong Number, int Phase, int Outcome, nint Text, nint State, ulong Expel, nint Applicant, nint Ballots,
     nint BallotCount)
 {
+    // The values of Outcome.
     private const int Open = 0, Approved = 1, Rejected = 2, NoQuorum = 3;
 
     public static CVoteRound* Write(VoteAsked asked, Arena arena) => Write(asked, Open, asked.Proposal.State, arena);
 
-    public static CVoteRound* Write(VoteDecided decided, Arena arena) => Write(
-        new(decided.Number, decided.Phase, decided.Proposal, decided.Votes),
-        decided.IsApproved ? Approved : decided.LacksQuorum ? NoQuorum : Rejected, decided.State, arena);
+    public static CVoteRound* Write(VoteDecided decided, Arena arena)
+    {
+        var lastPhase = new VoteAsked(decided.Number, decided.Phase, decided.Proposal, decided.Votes);
+        return Write(lastPhase, GetOutcome(decided), decided.State, arena);
+    }
+
+    private static int GetOutcome(VoteDecided decided)
+    {
+        if (decided.IsApproved) return Approved;
+        return decided.LacksQuorum ? NoQuorum : Rejected;
+    }
 
     private static CVoteRound* Write(VoteAsked phase, int outcome, string? state, Arena arena)
     {

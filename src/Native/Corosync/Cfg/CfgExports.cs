@@ -3,7 +3,10 @@ using Calls = Ocf.Native.HandleCalls<Ocf.Native.CfgHandle>;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>corosync/cfg.h</c>.</summary>
+/// <summary>
+/// The functions of <c>corosync/cfg.h</c>. <c>Calls</c> looks up the handle, passes it to the lambda, and turns an
+/// exception into a <see cref="CsError"/>.
+/// </summary>
 internal static unsafe class CfgExports
 {
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_initialize")]

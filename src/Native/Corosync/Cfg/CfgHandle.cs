@@ -9,6 +9,7 @@ namespace Ocf.Native;
 /// </summary>
 internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
 {
+    // The flags that Corosync passes to the shutdown callback.
     private const int ShutdownRequest = 0, ShutdownRegardless = 1;
 
     private ulong? _watch;
@@ -22,9 +23,10 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     {
         var number = ReadNodes().Get(id).Number;
         var found = AskAddresses(number) ?? ReadConfiguration().Nodes[number].Addresses.Select(Resolve);
-        return found.Select(each => new CfgAddress(each)).ToArray() is [_, ..] addresses
-            ? addresses
-            : throw new CsException(CsError.NotExist, $"the host name of node {id} has not resolved");
+        var addresses = found.Select(each => new CfgAddress(each)).ToArray();
+        if (addresses.Length == 0)
+            throw new CsException(CsError.NotExist, $"the host name of node {id} has not resolved");
+        return addresses;
     }
 
     public CfgNodeStatus GetStatus(uint id, int version)
@@ -37,9 +39,12 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         var isHeard = node == nodes.Self || peer?.Condition is PeerCondition.Alive or PeerCondition.Suspect;
         var status = new CfgNodeStatus { Version = version, Id = NodeList.IdOf(node.Number), IsReachable = isHeard };
         foreach (var (ring, address) in configured[node.Number].Addresses.Index())
-            status.Links[ring] = new CfgLink(
-                isHeard && peer?.Networks.ElementAtOrDefault(ring)?.Condition != NetworkCondition.Down,
-                configured[nodes.Self.Number].Addresses[ring], address);
+        {
+            var isConnected = isHeard && peer?.Networks.ElementAtOrDefault(ring)?.Condition != NetworkCondition.Down;
+            var localAddress = configured[nodes.Self.Number].Addresses[ring];
+            status.Links[ring] = new CfgLink(isConnected, localAddress, address);
+        }
+
         return status;
     }
 
@@ -49,6 +54,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         lock (Gate)
         {
             if (_watch is not null || onShutdown == 0) return;
+            // The limit is in bytes, and a character takes up to three in UTF-8.
             var program = string.Concat(PacemakerGuard.Program.Take(WatchLeave.MaxName / 3));
             _watch = Begin(new WatchLeave(program), response =>
             {
@@ -77,13 +83,14 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
             ThrowIfFailed();
             if (_watch is not { } watch || _step.Step is not (LeaveStep.Validate or LeaveStep.Start))
                 throw new CsException(CsError.NotExist, "no shutdown waits for a reply");
+            // The text is the reason for a veto, and is empty if the client agrees.
             Begin(new FinishLeaveStep(watch, _step.Number, agrees ? "" : "stop it first"), _ => { });
         }
     }
 
     /// <summary>
-    /// Asks the local node for a node's addresses. Returns null if it runs an earlier release, which closes the
-    /// connection on this request, so a separate connection is used.
+    /// Asks the local node for a node's addresses. Returns null if the local node runs an earlier release. Such a node
+    /// closes the connection on this request, so a separate connection is used.
     /// </summary>
     private static IEnumerable<IPAddress>? AskAddresses(int number)
     {
@@ -101,6 +108,10 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     private static IPAddress Resolve(string host) =>
         Dns.GetHostAddresses(host).OrderBy(IPAddress.IsLoopback).ThenBy(each => each.AddressFamily).First();
 
+    /// <summary>
+    /// Handles a step of the node's leave. A client that was already asked for its consent is not notified again when
+    /// the leave starts.
+    /// </summary>
     private void OnStep(LeaveStepTold response)
     {
         var wasAsked = _step.Step == LeaveStep.Validate;

@@ -4,12 +4,16 @@ using Calls = Ocf.Native.HandleCalls<Ocf.Native.CmapHandle>;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>corosync/cmap.h</c>.</summary>
+/// <summary>
+/// The functions of <c>corosync/cmap.h</c>. The map is read-only, so changing and tracking keys is not supported.
+/// <c>Calls</c> looks up the handle, passes it to the lambda, and turns an exception into a <see cref="CsError"/>.
+/// </summary>
 internal static unsafe class CmapExports
 {
     [UnmanagedCallersOnly(EntryPoint = "cmap_initialize")]
     public static CsError Initialize(long* handle) => Calls.Initialize(handle, () => new());
 
+    /// <summary>Supports only map 0, the configuration map.</summary>
     [UnmanagedCallersOnly(EntryPoint = "cmap_initialize_map")]
     public static CsError InitializeMap(long* handle, int map) =>
         map == 0 ? Calls.Initialize(handle, () => new()) : CsError.NotSupported;
@@ -151,6 +155,7 @@ internal static unsafe class CmapExports
     [UnmanagedCallersOnly(EntryPoint = "cmap_track_delete")]
     public static CsError TrackDelete() => CsError.NotSupported;
 
+    /// <summary>Copies a key's value if it has the expected type. No key has <see cref="CmapType.Other"/>.</summary>
     private static CsError Read(long handle, byte* key, void* value, CmapType type) => Calls.Do(handle, open =>
     {
         Arguments.Require(value);

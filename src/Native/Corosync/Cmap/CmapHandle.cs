@@ -12,22 +12,29 @@ internal sealed class CmapHandle : NodeHandle
     public CmapEntry Get(string key) => Read().FirstOrDefault(entry => entry.Key == key)
         ?? throw new CsException(CsError.NotExist, $"there is no key {key}");
 
-    public byte[] Get(string key, CmapType type) => Get(key) is var entry && entry.Type == type
-        ? entry.Value
-        : throw new CsException(CsError.InvalidParam, $"{key} has the type {entry.Type}");
+    public byte[] Get(string key, CmapType type)
+    {
+        var entry = Get(key);
+        if (entry.Type != type) throw new CsException(CsError.InvalidParam, $"{key} has the type {entry.Type}");
+        return entry.Value;
+    }
 
     public long BeginIteration(string prefix)
     {
         var iteration = Interlocked.Increment(ref _lastIteration);
-        _iterations[iteration] = new(Read().Where(entry => entry.Key.StartsWith(prefix, StringComparison.Ordinal))
-            .OrderBy(entry => entry.Key, StringComparer.Ordinal));
+        var entries = Read()
+            .Where(entry => entry.Key.StartsWith(prefix, StringComparison.Ordinal))
+            .OrderBy(entry => entry.Key, StringComparer.Ordinal);
+        _iterations[iteration] = new ConcurrentQueue<CmapEntry>(entries);
         return iteration;
     }
 
-    public CmapEntry Next(long iteration) =>
-        !_iterations.TryGetValue(iteration, out var rest) ? throw Unknown(iteration)
-        : rest.TryDequeue(out var entry) ? entry
-        : throw new CsException(CsError.NoSections, "there are no more keys");
+    public CmapEntry Next(long iteration)
+    {
+        if (!_iterations.TryGetValue(iteration, out var rest)) throw Unknown(iteration);
+        if (!rest.TryDequeue(out var entry)) throw new CsException(CsError.NoSections, "there are no more keys");
+        return entry;
+    }
 
     public void EndIteration(long iteration)
     {
@@ -46,6 +53,7 @@ internal sealed class CmapHandle : NodeHandle
         foreach (var entry in ReadIfAdministrator(nodes)) yield return entry;
     }
 
+    /// <summary>Returns the entries that come from the cluster file, or none if the user may not read it.</summary>
     private IEnumerable<CmapEntry> ReadIfAdministrator(NodeList nodes)
     {
         try

@@ -3,7 +3,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Native;
 
-/// <summary>The values of <c>cmap_value_types_t</c> that some key has.</summary>
+/// <summary>The values of <c>cmap_value_types_t</c> that are in use. <c>Other</c> stands for all the rest.</summary>
 internal enum CmapType
 {
     Other = 0,
@@ -15,9 +15,10 @@ internal enum CmapType
 /// <summary>A key, and its value as C stores it.</summary>
 internal sealed record CmapEntry(string Key, CmapType Type, byte[] Value);
 
-/// <summary>The keys of cmap_keys(7) that mean something under Ocf.</summary>
+/// <summary>Builds the entries of cmap_keys(7) that have an equivalent in Ocf.</summary>
 internal static class CmapKeys
 {
+    /// <summary>Returns the entries that come from the node's status.</summary>
     public static IEnumerable<CmapEntry> Of(NodeList nodes)
     {
         yield return Text("totem.cluster_name", nodes.Details.Cluster);
@@ -34,6 +35,7 @@ internal static class CmapKeys
         }
     }
 
+    /// <summary>Returns the entries that come from the cluster file.</summary>
     public static IEnumerable<CmapEntry> Of(ClusterConfiguration cluster, NodeList nodes)
     {
         yield return Number("runtime.config.totem.token", (long)cluster.Timing.Token.TotalMilliseconds);

@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Native;
 
-/// <summary>Calls the program's functions with the events of a group, in the types of CPG.</summary>
+/// <summary>Converts the events of a process group to CPG's types, and calls the client's functions.</summary>
 internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
 {
     public bool WantsRings => model.RingChange != 0;
@@ -14,7 +14,7 @@ internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
     {
         var call = (delegate* unmanaged<long, CpgName*, int, int, byte*, nint, void>)model.Functions.Deliver;
         if (call is null) return;
-        var node = message.Call.Node.Index + 1;
+        var node = message.Call.Node.Index + 1; // Corosync's node ids start at 1.
         var process = message.Sender?.Process?.Id ?? 0;
         // Never pass NULL, not even for an empty message.
         fixed (byte* content = message.Content.IsEmpty ? stackalloc byte[1] : message.Content.Span)
@@ -28,6 +28,7 @@ internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
         if (call is null) return;
         var members = CpgAddress.Sorted(change.Members.Select(each => CpgAddress.Of(each)));
         var left = CpgAddress.Sorted(change.Gone.Select(each => CpgAddress.Of(each.Member, ReasonOf(each.Because))));
+        // A member that was already in the group, on a node that was out of contact, is reported as NodeUp.
         var joined = CpgAddress.Sorted(change.Joined.Select(
             each => CpgAddress.Of(each, change.Met.Contains(each) ? CpgReason.NodeUp : CpgReason.Join)));
         using var arena = new Arena();

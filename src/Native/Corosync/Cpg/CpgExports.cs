@@ -4,7 +4,10 @@ using Calls = Ocf.Native.HandleCalls<Ocf.Native.CpgHandle>;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>corosync/cpg.h</c>.</summary>
+/// <summary>
+/// The functions of <c>corosync/cpg.h</c>. <c>Calls</c> looks up the handle, passes it to the lambda, and turns an
+/// exception into a <see cref="CsError"/>.
+/// </summary>
 internal static unsafe class CpgExports
 {
     /// <summary><c>CPG_MEMBERS_MAX</c>.</summary>
@@ -18,10 +21,13 @@ internal static unsafe class CpgExports
             context: 0);
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_model_initialize")]
-    public static CsError InitializeModel(long* handle, int version, CpgModel* model, nint context) =>
-        version != CpgModel.V1 || (model is not null && model->Flags > CpgModel.InitialRing)
-            ? CsError.InvalidParam
-            : Open(handle, model is null ? default : *model, context);
+    public static CsError InitializeModel(long* handle, int version, CpgModel* model, nint context)
+    {
+        if (version != CpgModel.V1) return CsError.InvalidParam;
+        var hasUnknownFlags = model is not null && model->Flags > CpgModel.InitialRing;
+        if (hasUnknownFlags) return CsError.InvalidParam;
+        return Open(handle, model is null ? default : *model, context);
+    }
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_finalize")]
     public static CsError Close(long handle) => Calls.Close(handle);
@@ -69,9 +75,10 @@ internal static unsafe class CpgExports
             Arguments.Require(list);
             var members = CpgIteration.ReadMembers(open, CpgName.Read(group));
             // Corosync ignores the size of the list, so some programs do not set it.
-            return members.AsSpan().TryCopyTo(new(list, *count > 0 ? *count : DefaultMembers))
-                ? members.Length
-                : throw new CsException(CsError.TooBig, $"the group has {members.Length} members");
+            var capacity = *count > 0 ? *count : DefaultMembers;
+            if (!members.AsSpan().TryCopyTo(new(list, capacity)))
+                throw new CsException(CsError.TooBig, $"the group has {members.Length} members");
+            return members.Length;
         });
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_zcb_alloc")]
@@ -103,7 +110,7 @@ internal static unsafe class CpgExports
     public static CsError EndIteration(long iteration) =>
         Cs.Do(() => Handles.Remove<CpgIteration>(iteration).Dispose());
 
-    /// <summary>For <c>loader/cpg-exit.c</c>.</summary>
+    /// <summary>Sends all accepted messages. <c>loader/cpg-exit.c</c> calls it when the process exits.</summary>
     [UnmanagedCallersOnly(EntryPoint = "flush_cpg")]
     public static void Flush() => CpgHandle.FlushAll();
 

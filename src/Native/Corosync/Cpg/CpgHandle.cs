@@ -11,6 +11,7 @@ namespace Ocf.Native;
 /// </summary>
 internal sealed class CpgHandle : CorosyncHandle
 {
+    // The shortest and the longest pause of the background thread.
     private const int BusyMilliseconds = 2, IdleMilliseconds = 100;
 
     // The handle in each joined group. A CPG address identifies a process, so a process can be in a group only once.
@@ -34,6 +35,7 @@ internal sealed class CpgHandle : CorosyncHandle
 
     protected override bool IsCallbackImminent => _member is { Outbox.IsDeliveryDue: true };
 
+    /// <summary>The membership in a group, or null if there is none, or it or the handle has ended.</summary>
     private CpgMember? Current => _member is { IsOver: false } member && !Ended.IsCancellationRequested ? member : null;
 
     /// <summary>
@@ -63,7 +65,9 @@ internal sealed class CpgHandle : CorosyncHandle
                 if (Current is not null || Joined.GetValueOrDefault(group)?.Current?.Group == group)
                     throw new CsException(CsError.Exist, "the handle is in a group, or the process is in this one");
                 Forget();
-                (_member, Joined[group]) = (member = new CpgMember(this, _callbacks, Rings, group), this);
+                member = new CpgMember(this, _callbacks, Rings, group);
+                _member = member;
+                Joined[group] = this;
             }
         }
 
@@ -78,7 +82,8 @@ internal sealed class CpgHandle : CorosyncHandle
         CpgMember member;
         lock (Gate)
         {
-            (member = RequireMember()).IsLeaving = true;
+            member = RequireMember();
+            member.IsLeaving = true;
             member.Advance();
             _hasSent.Set();
         }
@@ -94,6 +99,7 @@ internal sealed class CpgHandle : CorosyncHandle
         if (length > SayInGroup.MaxLength) return CsError.TooBig;
         lock (Gate)
         {
+            // Answers that have already arrived may free room in the outbox.
             if (_member is { Outbox.IsFull: true, IsBacklogged: false }) Receive();
             var outbox = RequireMember().Outbox;
             if (IsCongested) return CsError.TryAgain;
@@ -144,14 +150,21 @@ internal sealed class CpgHandle : CorosyncHandle
             : throw new CsException(CsError.NotExist, "the handle is in no group");
     }
 
+    /// <summary>
+    /// The loop of the background thread. It reads from the node only if no other thread has handled an answer since
+    /// its last turn. While nothing happens it doubles its pause, and a send wakes it up.
+    /// </summary>
     private void PumpInBackground(CpgMember member)
     {
-        for (var (seen, pause) = (member.Answers, BusyMilliseconds); Current == member;)
+        var seen = member.Answers;
+        var pause = BusyMilliseconds;
+        while (Current == member)
         {
             bool hasRead, isIdle;
             lock (Gate)
             {
-                hasRead = member.Answers == seen && !member.IsBacklogged && Receive();
+                var shouldRead = member.Answers == seen && !member.IsBacklogged;
+                hasRead = shouldRead && Receive();
                 member.Advance();
                 isIdle = member.Answers == seen;
                 if (isIdle) _hasSent.Reset();
@@ -159,8 +172,16 @@ internal sealed class CpgHandle : CorosyncHandle
             }
 
             if (hasRead && member.Outbox.IsEmpty) continue;
-            if (isIdle && !_hasSent.Wait(pause)) pause = Math.Min(2 * pause, IdleMilliseconds);
-            else Thread.Sleep(pause = BusyMilliseconds);
+            var hasStayedIdle = isIdle && !_hasSent.Wait(pause);
+            if (hasStayedIdle)
+            {
+                pause = Math.Min(2 * pause, IdleMilliseconds);
+            }
+            else
+            {
+                pause = BusyMilliseconds;
+                Thread.Sleep(pause);
+            }
         }
     }
 }

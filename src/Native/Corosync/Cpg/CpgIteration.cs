@@ -14,23 +14,32 @@ internal enum CpgIterationType
 /// <summary><c>struct cpg_iteration_description_t</c>.</summary>
 internal readonly record struct CpgEntry(CpgName Group, int Node, int Process);
 
-/// <summary>A snapshot of groups and their members. It ends with its handle at the latest.</summary>
+/// <summary>
+/// The snapshot of groups and members that <c>cpg_iteration_next</c> walks through. It is freed when the client
+/// finalizes it, or when its CPG handle ends.
+/// </summary>
 internal sealed class CpgIteration : IDisposable
 {
     private readonly ConcurrentQueue<CpgEntry> _entries = [];
     private CancellationTokenRegistration _ending;
 
-    /// <param name="only">Null for all groups.</param>
+    /// <summary>
+    /// Reads the group <paramref name="only"/>, or all groups if that is null, and returns the iteration's handle.
+    /// </summary>
     public static int Open(CorosyncHandle handle, CpgIterationType type, string? only)
     {
-        if (only is null ? type is not (CpgIterationType.NameOnly or CpgIterationType.All)
-            : type != CpgIterationType.OneGroup)
+        var isValidType = only is null
+            ? type is CpgIterationType.NameOnly or CpgIterationType.All
+            : type == CpgIterationType.OneGroup;
+        if (!isValidType)
             throw new CsException(CsError.InvalidParam, "the type is unknown, or does not fit the group");
         var iteration = new CpgIteration();
         foreach (var group in only is null ? ReadGroups(handle) : [only])
         {
             if (CpgName.Of(group) is not { } name) continue;
-            foreach (var member in type == CpgIterationType.NameOnly ? [default] : ReadMembers(handle, group))
+            // An iteration over names has one entry for each group, without a member.
+            CpgAddress[] members = type == CpgIterationType.NameOnly ? [default] : ReadMembers(handle, group);
+            foreach (var member in members)
                 iteration._entries.Enqueue(new(name, member.Node, member.Process));
         }
 

@@ -25,8 +25,8 @@ internal sealed class CpgMember
     private long _pendingBytes;
     private bool _isLeaveAsked;
 
-    // The nodes that continue into the next view. Null unless members on the other nodes have yet to be reported as
-    // gone.
+    // During a view change, the nodes that continue into the next view. Null once the members on all other nodes have
+    // been reported as gone.
     private NodeSet? _staying;
     private bool _hasViewBegun;
 
@@ -54,6 +54,7 @@ internal sealed class CpgMember
     /// <summary>Whether the member has left, or was refused or expelled.</summary>
     public bool IsOver { get; private set; }
 
+    /// <summary>The number of answers so far, by which the background thread sees whether others are reading.</summary>
     public long Answers { get; private set; }
 
     public bool IsBacklogged => Volatile.Read(ref _pendingBytes) >= MaxPendingBytes;
@@ -64,7 +65,8 @@ internal sealed class CpgMember
     public void Advance()
     {
         Outbox.Send();
-        if (!IsLeaving || _isLeaveAsked || IsOver || !Outbox.IsEmpty || _reader.Own is not { } own) return;
+        var shouldRequestLeave = IsLeaving && !_isLeaveAsked && !IsOver && Outbox.IsEmpty;
+        if (!shouldRequestLeave || _reader.Own is not { } own) return;
         // Leave by expelling itself, so that it receives all messages ordered before the leave. Cancelling the call
         // would end delivery at once.
         _isLeaveAsked = true;
@@ -78,7 +80,8 @@ internal sealed class CpgMember
         Answers++;
         IsOver = response.IsLast;
         Outbox.IsDeliveryDue = false;
-        if (HasJoined && response is { IsLast: true, Answer: not SaidInGroup { Outcome: GroupOutcome.Expelled } })
+        var isExpelled = response.Answer is SaidInGroup { Outcome: GroupOutcome.Expelled };
+        if (HasJoined && response.IsLast && !isExpelled)
             throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
         foreach (var groupEvent in _reader.Read(response.Answer))
             switch (groupEvent)
@@ -116,7 +119,9 @@ internal sealed class CpgMember
         }
         _hasViewBegun |= answer is GroupViewBegins;
         if (_staying is not { } staying) return;
-        if (IsOver || (_hasViewBegun && _members.All(each => staying.Contains(each.Call.Node)))) _staying = null;
+        var areLossesReported =
+            IsOver || (_hasViewBegun && _members.All(each => staying.Contains(each.Call.Node)));
+        if (areLossesReported) _staying = null;
         _rings.Hold(_staying is not null);
     }
 

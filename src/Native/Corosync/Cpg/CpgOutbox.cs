@@ -46,7 +46,7 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
         if (_isAsking || !_waiting.TryPeek(out var first)) return;
         var rest = first.Content.AsMemory(_offset);
         var isPart = rest.Length > GroupItem.MaxContent;
-        var messages = isPart ? [new(rest[..GroupItem.MaxContent])] : _offset > 0 ? [new(rest)] : Batch(first.IsSafe);
+        var messages = isPart ? [new(rest[..GroupItem.MaxContent])] : GetFinalPayloads(rest, first.IsSafe);
         var request = new SayInGroup(group, member, messages, first.IsSafe, isPart);
         _isAsking = true;
         _wasRefused = false;
@@ -54,6 +54,11 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
             request, response => OnAnswer(request, (Connection.Accept(response)?.Answer as SaidInGroup)?.Outcome));
     }
 
+    /// <summary>Returns the last part of a long message if one is under way, or else a batch of whole ones.</summary>
+    private List<Payload> GetFinalPayloads(Memory<byte> rest, bool isSafe) =>
+        _offset > 0 ? [new(rest)] : Batch(isSafe);
+
+    /// <summary>Collects the first queued messages that fit in one request and have the same guarantee.</summary>
     private List<Payload> Batch(bool isSafe)
     {
         var batch = new List<Payload>(Math.Min(_waiting.Count, SayInGroup.MaxMessages));
@@ -85,7 +90,12 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong membe
             _offset = 0;
             _wasRefused = outcome != GroupOutcome.Done;
             if (_wasRefused) return;
-            for (var left = request.Messages.Count; left > 0; left--) _bytes -= _waiting.Dequeue().Content.Length;
+            for (var i = 0; i < request.Messages.Count; i++)
+            {
+                var (content, _) = _waiting.Dequeue();
+                _bytes -= content.Length;
+            }
+
             IsDeliveryDue = true;
         }
 

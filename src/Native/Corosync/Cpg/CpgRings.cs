@@ -11,9 +11,17 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     private bool _isHeld;
     private int _localId;
 
-    public int LocalId => _localId != 0
-        ? _localId
-        : _localId = ReadIds([handle.Ask<MembershipTold>(new WatchMembership()).Node]).Single();
+    /// <summary>The Corosync id of the local node, which is requested on first use.</summary>
+    public int LocalId
+    {
+        get
+        {
+            if (_localId != 0) return _localId;
+            var localName = handle.Ask<MembershipTold>(new WatchMembership()).Node;
+            _localId = ReadIds([localName]).Single();
+            return _localId;
+        }
+    }
 
     /// <summary>
     /// Subscribes to the views by listening to a dummy group. A listener in any group receives the views in order with
@@ -25,11 +33,16 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
         handle.Begin(new JoinGroup("libcpg rings", Text: "", IsMember: false, WantsViews: true), response =>
         {
             if (response.IsLast) throw new CsException(CsError.Library, "the node has ended the watch of its views");
-            if (response.Answer is GroupViewBegins view && views++ > 0) Post(view.View, view.Nodes);
+            if (response.Answer is not GroupViewBegins view) return;
+            // The first view is the current one, and so is no change.
+            var isChange = views > 0;
+            views++;
+            if (isChange) Post(view.View, view.Nodes);
         });
         handle.Await(() => views > 0);
     }
 
+    /// <summary>Queues the ring callback for a view, and posts it unless callbacks are being held back.</summary>
     public void Post(ulong view, IReadOnlyList<string> nodes)
     {
         _due.Enqueue(() => callbacks.ChangeRing(ViewId.FromPacked(view), ReadIds(nodes)));
@@ -47,9 +60,9 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     /// Returns the sorted Corosync ids of the named nodes. The request need not wait for other nodes, because the
     /// numbers come from the configuration.
     /// </summary>
-    private int[] ReadIds(IReadOnlyList<string> names) =>
-    [
-        .. handle.Ask<StatusTold>(new GetStatus(IsDetailed: false, TimeSpan.FromMilliseconds(1))).Nodes
-            .Where(node => names.Contains(node.Name)).Select(node => node.Number + 1).Order(),
-    ];
+    private int[] ReadIds(IReadOnlyList<string> names)
+    {
+        var status = handle.Ask<StatusTold>(new GetStatus(IsDetailed: false, TimeSpan.FromMilliseconds(1)));
+        return [.. status.Nodes.Where(node => names.Contains(node.Name)).Select(node => node.Number + 1).Order()];
+    }
 }

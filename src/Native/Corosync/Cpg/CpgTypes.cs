@@ -10,6 +10,7 @@ namespace Ocf.Native;
 [StructLayout(LayoutKind.Sequential)]
 internal unsafe struct CpgName
 {
+    /// <summary>Starts the group name of a CPG name that is encoded in Base64, as the empty one is.</summary>
     private const string Encoded = "base64:";
 
     private uint _length;
@@ -31,12 +32,15 @@ internal unsafe struct CpgName
     /// </summary>
     public static CpgName? Of(string group)
     {
-        var bytes = group.StartsWith(Encoded, StringComparison.Ordinal)
-            && Base64.IsValid(group.AsSpan(Encoded.Length))
-            ? Convert.FromBase64String(group[Encoded.Length..])
-            : Encoding.UTF8.GetBytes(group);
+        var isEncoded = group.StartsWith(Encoded, StringComparison.Ordinal)
+            && Base64.IsValid(group.AsSpan(Encoded.Length));
+        var bytes = isEncoded ? Convert.FromBase64String(group[Encoded.Length..]) : Encoding.UTF8.GetBytes(group);
         var name = new CpgName { _length = (uint)bytes.Length };
-        return bytes.AsSpan().TryCopyTo(new(name._value, GroupItem.MaxName)) && Read(&name) == group ? name : null;
+        var fits = bytes.AsSpan().TryCopyTo(new(name._value, GroupItem.MaxName));
+        if (!fits) return null;
+
+        // The conversion must round-trip, or the CPG name would stand for another group.
+        return Read(&name) == group ? name : null;
     }
 }
 
@@ -64,7 +68,9 @@ internal readonly record struct CpgAddress(int Node, int Process, CpgReason Reas
         [.. addresses.OrderBy(each => each.Node).ThenBy(each => each.Process)];
 }
 
-/// <summary><c>cpg_guarantee_t</c>. The agreed order serves the weaker ones too.</summary>
+/// <summary>
+/// <c>cpg_guarantee_t</c>. Every value below <c>Safe</c> gets agreed order, which satisfies the weaker guarantees too.
+/// </summary>
 internal enum CpgGuarantee
 {
     Unordered = 0,

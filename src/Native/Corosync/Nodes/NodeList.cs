@@ -21,7 +21,7 @@ internal sealed record NodeList(IReadOnlyList<NodeSummary> All, StatusDetails De
 
     public NodeSummary? Find(string name) => All.Cast<NodeSummary?>().FirstOrDefault(node => node?.Name == name);
 
-    /// <param name="id">Zero for this node.</param>
+    /// <summary>Returns the node with a Corosync id. The id 0 stands for the local node.</summary>
     public NodeSummary Get(uint id) => id == 0
         ? Self
         : All.Where(node => IdOf(node.Number) == id).Cast<NodeSummary?>().FirstOrDefault()

@@ -11,8 +11,13 @@ internal static unsafe class LibquorumExports
         Open(handle, model: 0, callbacks, type, context: 0);
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_model_initialize")]
-    public static CsError InitializeModel(long* handle, int model, nint* data, uint* type, nint context) =>
-        model is 0 or 1 ? Open(handle, model, data is null ? null : data + 1, type, context) : CsError.InvalidParam;
+    public static CsError InitializeModel(long* handle, int model, nint* data, uint* type, nint context)
+    {
+        if (model is not (0 or 1)) return CsError.InvalidParam;
+        // The callbacks follow the model number, which fills the first word of the struct.
+        nint* callbacks = data is null ? null : data + 1;
+        return Open(handle, model, callbacks, type, context);
+    }
 
     [UnmanagedCallersOnly(EntryPoint = "quorum_getquorate")]
     public static CsError GetQuorate(long handle, int* quorate) =>
@@ -42,9 +47,15 @@ internal static unsafe class LibquorumExports
 
     private static CsError Open(long* handle, int model, nint* callbacks, uint* type, nint context)
     {
-        const uint quorumSet = 1;
+        const uint quorumSet = 1; // QUORUM_SET: a quorum provider is configured.
         if (type is not null) *type = quorumSet;
-        var (onQuorum, onMembers) = callbacks is null ? (0, 0) : (callbacks[0], model == 1 ? callbacks[1] : 0);
+        nint onQuorum = 0, onMembers = 0;
+        if (callbacks is not null)
+        {
+            onQuorum = callbacks[0];
+            if (model == 1) onMembers = callbacks[1]; // Only model 1 has a members callback.
+        }
+
         return Calls.Initialize(handle, () => new QuorumHandle(model, onQuorum, onMembers) { Context = context });
     }
 }

@@ -1,6 +1,9 @@
 namespace Ocf.Native;
 
-/// <summary>A <c>quorum_handle_t</c>. Absent callbacks are zero.</summary>
+/// <summary>
+/// Implements a <c>quorum_handle_t</c>. The callbacks are C function pointers, or zero if absent. The quorum callback
+/// of model 0 receives only the epoch, and that of model 1 the whole ring id.
+/// </summary>
 internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembers) : TrackingHandle
 {
     protected override bool HasMembersCallback => onMembers != 0;
@@ -11,9 +14,12 @@ internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembe
         var members = view.Ids;
         var joined = view.Without(before);
         var left = before.Without(view);
-        ((delegate* unmanaged<long, RingId, int, uint*, int, uint*, int, uint*, void>)onMembers)(
-            Id, view.Ring, members.Length, arena.Copy(members), joined.Length, arena.Copy(joined), left.Length,
-            arena.Copy(left));
+        var callback = (delegate* unmanaged<long, RingId, int, uint*, int, uint*, int, uint*, void>)onMembers;
+        callback(
+            Id, view.Ring,
+            members.Length, arena.Copy(members),
+            joined.Length, arena.Copy(joined),
+            left.Length, arena.Copy(left));
     }
 
     protected override void NotifyQuorum(QuorumView view, NodeList nodes, ulong context)
@@ -24,11 +30,15 @@ internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembe
         fixed (uint* ids = view.Ids)
         {
             if (model == 0)
-                ((delegate* unmanaged<long, int, ulong, int, uint*, void>)onQuorum)(
-                    Id, quorate, view.Id.Epoch, count, ids);
+            {
+                var callback = (delegate* unmanaged<long, int, ulong, int, uint*, void>)onQuorum;
+                callback(Id, quorate, view.Id.Epoch, count, ids);
+            }
             else
-                ((delegate* unmanaged<long, int, RingId, int, uint*, void>)onQuorum)(
-                    Id, quorate, view.Ring, count, ids);
+            {
+                var callback = (delegate* unmanaged<long, int, RingId, int, uint*, void>)onQuorum;
+                callback(Id, quorate, view.Ring, count, ids);
+            }
         }
     }
 }

@@ -14,11 +14,13 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
     /// Builds the view from a status. A node without a view is listed alone, because under Corosync a node is always in
     /// its own view.
     /// </summary>
-    public static QuorumView Of(NodeList nodes) => nodes.Details.View is { } view
-        ? new(
-            view.Id, nodes.IsQuorate,
-            [.. view.Members.Select(each => (NodeList.IdOf(each.Node.Index), each.Incarnation)).Order()])
-        : new(ViewId.None, IsQuorate: false, [(NodeList.IdOf(nodes.Self.Number), 0)]);
+    public static QuorumView Of(NodeList nodes)
+    {
+        if (nodes.Details.View is not { } view)
+            return new(ViewId.None, IsQuorate: false, [(NodeList.IdOf(nodes.Self.Number), 0)]);
+        var members = view.Members.Select(each => (NodeList.IdOf(each.Node.Index), each.Incarnation));
+        return new(view.Id, nodes.IsQuorate, [.. members.Order()]);
+    }
 
     /// <summary>
     /// Builds the view from a membership update. Returns null if a fresh status is needed, because a member is not in
@@ -32,9 +34,10 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
                join member in response.Members on node.Name equals member.Name
                select (NodeList.IdOf(node.Number), member.Incarnation),
         ];
-        return members.Length < response.Members.Count || response is { IsQuorate: false, Members.Count: < 2 }
-            ? null
-            : new(ViewId.FromPacked(response.View), response.IsQuorate, members);
+        var hasUnknownMember = members.Length < response.Members.Count;
+        var mayBeSurvivor = response is { IsQuorate: false, Members.Count: < 2 };
+        if (hasUnknownMember || mayBeSurvivor) return null;
+        return new(ViewId.FromPacked(response.View), response.IsQuorate, members);
     }
 
     /// <summary>

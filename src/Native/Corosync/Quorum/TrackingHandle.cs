@@ -89,13 +89,23 @@ internal abstract class TrackingHandle : NodeHandle
         /// Builds the view for an update. Keeps the current view if a status has already shown a newer one, because
         /// ring ids must not go backwards.
         /// </summary>
-        private QuorumView Complete(MembershipTold response) => response.View < _view.Id.Packed
-            ? _view
-            : QuorumView.Of(response, _nodes) ?? QuorumView.Of(_nodes = _handle.ReadNodes());
+        private QuorumView Complete(MembershipTold response)
+        {
+            if (response.View < _view.Id.Packed) return _view;
+            if (QuorumView.Of(response, _nodes) is { } view) return view;
+            _nodes = _handle.ReadNodes();
+            return QuorumView.Of(_nodes);
+        }
 
         private void Post(Func<QuorumView> complete, bool isNewView)
         {
-            var change = new Lazy<(QuorumView Before, QuorumView View)>(() => (_view, _view = complete()));
+            // The view is built during dispatch, once, by whichever of the two callbacks runs first.
+            var change = new Lazy<(QuorumView Before, QuorumView View)>(() =>
+            {
+                var before = _view;
+                _view = complete();
+                return (before, _view);
+            });
             if (isNewView && _handle.HasMembersCallback)
                 _handle.Post(() => _handle.NotifyMembers(change.Value.View, change.Value.Before, _context));
             _handle.Post(() => _handle.NotifyQuorum(change.Value.View, _nodes, _context));
