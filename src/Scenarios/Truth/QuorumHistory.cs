@@ -18,7 +18,8 @@ internal sealed class QuorumHistory(StateCopies copies)
     // Nodes whose disk was rolled back to a snapshot, until a peer notices that or could have noticed it.
     private NodeSet _rolledBack;
 
-    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart. They still remember the primary views of process groups from that snapshot.
+    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart.
+    // They still remember the primary views of process groups from that snapshot.
     private NodeSet _withOldPrimaries;
 
     // The nodes that have had quorum on their current disks, and the subset whose cluster was then founded again
@@ -80,7 +81,10 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>Whether an operator has confirmed any node as off.</summary>
     public bool HasConfirmation { get; private set; }
 
-    /// <summary>Predicts which nodes must get quorum. Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
+    /// <summary>
+    /// Predicts which nodes must get quorum. Null until the cluster has zones, or a rule besides the majority and
+    /// <c>two-node</c>.
+    /// </summary>
     public DueWinners? Winners { get; private set; }
 
     public bool HasRules => Winners is not null;
@@ -148,9 +152,16 @@ internal sealed class QuorumHistory(StateCopies copies)
             HadQuorum += node;
             _withData += node;
             quorate |= view.Nodes;
-            if (view.Nodes.Count == 1) WereAlone += node;
-            else _survivors -= node;
-            if (view.Nodes.Count == 1) copies.OnAlone(node);
+            if (view.Nodes.Count == 1)
+            {
+                WereAlone += node;
+                copies.OnAlone(node);
+            }
+            else
+            {
+                _survivors -= node;
+            }
+
             CheckDisks(truth, view);
             HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
                 .Where(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;

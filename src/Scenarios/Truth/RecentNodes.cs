@@ -13,7 +13,10 @@ internal sealed class RecentNodes(Settling settling)
 
     public NodeSet InForce { get; private set; }
 
-    /// <summary>The nodes on which the cause still counts. Reading this drops those on which it ended before the cluster last settled.</summary>
+    /// <summary>
+    /// The nodes on which the cause still counts. Reading this drops those on which it ended before the cluster last
+    /// settled.
+    /// </summary>
     public NodeSet Nodes
     {
         get

@@ -113,7 +113,7 @@ public sealed class ResourceTruth(int nodes)
     /// </summary>
     internal NodeSet Unordered { get; set; }
 
-    /// <summary>The nodes of <c>Unordered</c> on which a probe has found the resource.</summary>
+    /// <summary>The nodes of <see cref="Unordered"/> on which a probe has found the resource.</summary>
     internal NodeSet Probed { get; set; }
 
     /// <summary>
@@ -213,6 +213,7 @@ public sealed class ResourceTruth(int nodes)
         _hasMigrated = true;
     }
 
+    /// <summary>Records that the resource now runs on the node.</summary>
     public void Started(NodeId node, long now)
     {
         PresentOn += node;
@@ -239,6 +240,7 @@ public sealed class ResourceTruth(int nodes)
         _intervals.Add(new ActiveInterval(node, now, Until: -1));
     }
 
+    /// <summary>Records a successful stop on the node, after which a start elsewhere is not a takeover.</summary>
     public void Stopped(NodeId node, long now)
     {
         if (Owner == node) _isHeld = false;

@@ -34,16 +34,20 @@ internal sealed class RollbackWitnesses
         _meetings.Exists(each => each.Node == node && each.IsStored && view.Contains(each.Peer))
         && !_meetings.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
 
-    /// <summary>Returns whether the view has a peer that the node has met since its snapshot. Otherwise no member can remember a promise that the snapshot lacks.</summary>
+    /// <summary>
+    /// Returns whether the view has a peer that the node has met since its snapshot. Otherwise no member can remember a
+    /// promise that the snapshot lacks.
+    /// </summary>
     public bool MayDetect(View view, NodeId node) => _met.GetValueOrDefault(node).Overlaps(view.Nodes);
 
+    /// <summary>Records the views that nodes with a snapshot share with their peers.</summary>
     /// <param name="rolledBack">
     /// The nodes that are already rolled back. What their peers learn from now on proves nothing.
     /// </param>
     public void Check(IExactTruth truth, NodeSet rolledBack)
     {
         if (_snapshots.Count == 0) return;
-        // A peer has persisted a meeting once it has stayed free of faults for a token timeout.
+        // A peer has persisted a shared view once it has stayed free of faults for a token timeout.
         foreach (var each in _meetings)
         {
             each.IsStored |= truth.Now - each.SoundSince > truth.Cluster.Timing.Token.Ticks;
@@ -72,10 +76,10 @@ internal sealed class RollbackWitnesses
     /// <summary>Records that a peer has shared a view with that incarnation of the node.</summary>
     private sealed record Meeting(NodeId Node, ulong Incarnation, NodeId Peer)
     {
-        /// <summary>The time of the meeting, or null once the peer has had a fault.</summary>
+        /// <summary>When the view was first shared, or null once the peer has had a fault.</summary>
         public long? SoundSince { get; set; }
 
-        /// <summary>Whether the peer has certainly written the meeting to its disk.</summary>
+        /// <summary>Whether the peer has certainly written the shared view to its disk.</summary>
         public bool IsStored { get; set; }
     }
 }

@@ -6,8 +6,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Derives the client-facing services from a configuration. Their dependencies (needs) follow from the mandatory
-/// colocation and order constraints.
+/// Derives the client-facing services from a configuration. Their dependencies follow from the mandatory colocation
+/// and order constraints.
 /// </summary>
 internal sealed class ServiceCatalog
 {

@@ -48,7 +48,9 @@ internal sealed class Settling
     /// <summary>Returns whether something that ended at this time still counts as a cause.</summary>
     public bool IsRecent(long time) => time >= Horizon;
 
-    /// <summary>Sets the time, and moves the horizons forward if the cluster has been calm and idle for long enough.</summary>
+    /// <summary>
+    /// Sets the time, and moves the horizons forward if the cluster has been calm and idle for long enough.
+    /// </summary>
     public void Advance(long now)
     {
         if (now == Now) return;
@@ -117,7 +119,8 @@ internal sealed class Settling
 
     /// <summary>
     /// Returns the start time of the oldest running monitor, or now. A stop waits for a running monitor, so it may have
-    /// been decided when that began, and is judged by the causes of that time (a-stop-may-wait-for-a-slow-monitor).
+    /// been decided when that began, and is judged by the causes of that time. See the scenario
+    /// a-stop-may-wait-for-a-slow-monitor.
     /// </summary>
     private long OldestOpenDecision(long now)
     {
@@ -179,7 +182,10 @@ internal sealed class Settling
     private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node) =>
         (truth.WellSince(node) ?? truth.FaultlessSince(node)) is null || truth.IsLetGo(node);
 
-    /// <summary>Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the shutdown lock or by detaching. Any other node that is down must be fenced.</summary>
+    /// <summary>
+    /// Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the
+    /// shutdown lock or by detaching. Any other node that is down must be fenced.
+    /// </summary>
     private static bool IsAwaited(ITruth truth, NodeId node)
     {
         var properties = truth.Cluster.Properties;

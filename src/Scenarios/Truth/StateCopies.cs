@@ -45,7 +45,8 @@ internal sealed class StateCopies(Settling settling)
     public bool HasUnnoticedRollback { get; set; }
 
     /// <summary>
-    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost commit.
+    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost
+    /// commit.
     /// </summary>
     public bool IsLogComplete { get; set; }
 
@@ -91,8 +92,8 @@ internal sealed class StateCopies(Settling settling)
     }
 
     /// <summary>
-    /// Returns whether the node is the last of a pair, and has not caught up since it met the other one
-    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks).
+    /// Returns whether the node is the last of a pair, and has not caught up since it met the other one. See the
+    /// scenario the-last-of-two-nodes-waits-for-changes-that-it-lacks.
     /// </summary>
     public bool IsLastAndBehind(ITruth truth, NodeId node) => truth.ViewOf(node) is { Members.Count: 1 }
         && truth.Exemptions.Quorums.MayBePair(truth.Cluster) && IsBehind(truth, node);
@@ -116,7 +117,8 @@ internal sealed class StateCopies(Settling settling)
 
     /// <summary>
     /// Returns whether the node has started as half of a pair without fencing. It cannot tell a dead peer from a split,
-    /// so it commits nothing until an operator confirms (a-pair-without-fencing-promotes-nothing-on-one-node).
+    /// so it commits nothing until an operator confirms. See the scenario
+    /// a-pair-without-fencing-promotes-nothing-on-one-node.
     /// </summary>
     private bool HasStartedAlone(ITruth truth, NodeId node) =>
         (truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false } || TrustsAbsence(truth))

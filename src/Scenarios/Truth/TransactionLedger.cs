@@ -43,7 +43,9 @@ public sealed class TransactionLedger
     internal bool IsDomainGivenUp =>
         _prepared.Keys.All(branch => _orphans.Contains(branch) && !_liveDomains.Contains(DomainOf(branch)));
 
-    /// <summary>Records that an operator has given up the cluster's history, and with it the outcomes that it stored.</summary>
+    /// <summary>
+    /// Records that an operator has given up the cluster's history, and with it the outcomes that it stored.
+    /// </summary>
     internal void OnHistoryGivenUp()
     {
         _orphans.UnionWith(_prepared.Keys);

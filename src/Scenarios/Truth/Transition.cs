@@ -44,7 +44,9 @@ internal sealed record Transition(int Index, string Name, string Meaning)
         All.Where(each => condition?.Asks(each.Name) == true);
 }
 
-/// <summary>The facts about transitions. Only a test environment that sees each step of its nodes can provide them.</summary>
+/// <summary>
+/// The facts about transitions. Only a test environment that sees each step of its nodes can provide them.
+/// </summary>
 internal interface ITransitionTruth
 {
     /// <summary>The nodes that have made that transition in the last event.</summary>

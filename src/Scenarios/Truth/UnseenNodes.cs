@@ -44,7 +44,9 @@ internal sealed class UnseenNodes
         }
     }
 
-    /// <summary>Models which nodes a member must remember: those seen since its boot, and those that it had lost before.</summary>
+    /// <summary>
+    /// Models which nodes a member must remember: those seen since its boot, and those that it had lost before.
+    /// </summary>
     private sealed class Memory(int disk)
     {
         private NodeSet _view;

@@ -10,7 +10,8 @@ namespace Ocf.Scenarios;
 internal static class ZoneVotes
 {
     /// <summary>
-    /// Returns 1 if the nodes win the zone, 0 for a tie, and -1 otherwise. The empty zone name means the whole cluster. A node directly in the zone counts with its votes, and each child zone counts as one vote.
+    /// Returns 1 if the nodes win the zone, 0 for a tie, and -1 otherwise. The empty zone name means the whole cluster.
+    /// A node directly in the zone counts with its votes, and each child zone counts as one vote.
     /// </summary>
     public static int Weigh(NodeSet nodes, ClusterConfiguration cluster, string zone = "")
     {
@@ -33,7 +34,10 @@ internal static class ZoneVotes
         return Math.Sign(lead);
     }
 
-    /// <summary>Returns the members of a partition on which the group may run. A group with a quorum scope runs only in that zone, and only if the partition wins the zone, or ties and has quorum.</summary>
+    /// <summary>
+    /// Returns the members of a partition on which the group may run. A group with a quorum scope runs only in that
+    /// zone, and only if the partition wins the zone, or ties and has quorum.
+    /// </summary>
     public static NodeSet Admitted(ResourceGroup group, NodeSet members, bool isQuorate, ClusterConfiguration cluster)
     {
         if (!group.IsScoped) return members;

@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator keeps a group off these nodes, until <see cref="Unmove"/>.</summary>
+/// <summary>A verb that keeps a group off these nodes, until <see cref="Unmove"/>.</summary>
 internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

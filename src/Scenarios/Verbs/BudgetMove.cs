@@ -3,7 +3,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A kind of fault or repair in a <see cref="FaultBudget"/>. The "calm time" is the budget's wait between two moves.</summary>
+/// <summary>
+/// A kind of fault or repair in a <see cref="FaultBudget"/>. The "calm time" is the budget's wait between two moves.
+/// </summary>
 /// <param name="Targets">The sets of nodes that it can hit now.</param>
 /// <param name="Make">
 /// Creates an ordinary verb, so that the move is reported, checked and shrunk like a written step.
@@ -125,7 +127,10 @@ internal sealed record BudgetMove(
     private static NodeSet Members(IStage stage, Predicate<NodeId> matters) =>
         stage.Cluster.MemberNodes.Where(matters);
 
-    /// <summary>Returns the targets of a move that needs no choice of nodes: a single one, or none if the move is impossible now.</summary>
+    /// <summary>
+    /// Returns the targets of a move that needs no choice of nodes: a single one, or none if the move is impossible
+    /// now.
+    /// </summary>
     private static NodeSet[] Once(IStage stage, bool isPossible) => isPossible ? [stage.Cluster.MemberNodes] : [];
 
     private static List<NodeSet> Each(NodeSet nodes)

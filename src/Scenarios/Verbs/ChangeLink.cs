@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Changes the quality of links (<c>link</c>).</summary>
+/// <summary>A verb (<c>link</c>) that changes the quality of links, such as their latency or packet loss.</summary>
 public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(
@@ -53,7 +53,10 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 
     public override bool IsEndedBy(Verb later) => later is Heal { IsFull: true };
 
-    /// <summary>Returns the capability that a change needs. One that only drops packets needs less than one that delays or alters them.</summary>
+    /// <summary>
+    /// Returns the capability that a change needs. One that only drops packets needs less than one that delays or
+    /// alters them.
+    /// </summary>
     internal static Act NeedsOf(LinkChange change) =>
         change with { Loss = null, DropLarger = null } == LinkChange.None ? Act.ThinLinks : Act.ShapeLinks;
 

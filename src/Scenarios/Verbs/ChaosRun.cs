@@ -104,7 +104,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     }
 
     /// <summary>
-    /// Like <c>IsEnough</c>, but considers <c>wait-for-all</c>, with which a subset of the members can keep quorum but
+    /// Like <see cref="IsEnough"/>, but considers <c>wait-for-all</c>, with which some members can keep quorum but
     /// may be unable to gain it.
     /// </summary>
     private bool CanHaveQuorum(NodeSet nodes) => IsEnough(nodes)
@@ -142,7 +142,10 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         done();
     }
 
-    /// <summary>Gives a node that the others can do without a bad link, a slow processor or a slow disk, for the rest of the run.</summary>
+    /// <summary>
+    /// Gives a node that the others can do without a bad link, a slow processor or a slow disk, for the rest of the
+    /// run.
+    /// </summary>
     private void Degrade()
     {
         var spare = Find(node => IsEnough(_all - node - _spoilt));
@@ -186,7 +189,10 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         return core;
     }
 
-    /// <summary>Takes each node outside the core away for good, in one of four random ways: powered off, killed, paused or partitioned.</summary>
+    /// <summary>
+    /// Takes each node outside the core away for good, in one of four random ways: powered off, killed, paused or
+    /// partitioned.
+    /// </summary>
     private void Abandon(NodeSet core, NodeSet rest)
     {
         var groups = new List<NodeSet> { _all };

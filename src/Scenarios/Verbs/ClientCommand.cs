@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Declares a command that local clients can send to a component. It gives a slice a verb that sends the command once,
-/// and a kind of workload whose clients send it repeatedly.
+/// Declares a command that local clients can send to a component. It provides a scenario verb that sends the command
+/// once, and a kind of workload whose clients send it repeatedly.
 /// </summary>
 public sealed class ClientCommand
 {
@@ -40,7 +40,7 @@ public sealed class ClientCommand
     internal Message Message { get; }
 }
 
-/// <summary>A local client of each of these nodes gives a command.</summary>
+/// <summary>A verb that sends a <see cref="ClientCommand"/> from a local client on each of these nodes.</summary>
 public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : DirectVerb
 {
     public override VerbKind Kind => Command.Verb;

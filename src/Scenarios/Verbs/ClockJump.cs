@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The node's clock is set forward or back.</summary>
+/// <summary>A verb that sets the nodes' wall clocks forward or back.</summary>
 public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

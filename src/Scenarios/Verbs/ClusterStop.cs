@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary><c>ocf cluster stop --all</c>, given on these nodes.</summary>
+/// <summary>A verb that runs <c>ocf cluster stop --all</c> on these nodes.</summary>
 internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
 {
     private const string Command = "cluster stop";

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A verb with which an operator disables, enables, cleans up, refreshes, reloads or restarts a resource.</summary>
+/// <summary>A verb that disables, enables, cleans up, refreshes, reloads or restarts a resource.</summary>
 /// <param name="Subject">
 /// An index in <c>ClusterConfiguration.Groups</c> for <see cref="ConfigChange.Disable"/> and
 /// <see cref="ConfigChange.Enable"/>, and in <c>Resources</c> for the other changes.

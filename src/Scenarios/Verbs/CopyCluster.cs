@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A second cluster with the same name and key competes at the witnesses.</summary>
+/// <summary>A verb that starts a second cluster with the same name and key, which competes at the witnesses.</summary>
 internal sealed record CopyCluster(CopyKind How) : DirectVerb
 {
     private static readonly (string Word, CopyKind Value)[] Kinds =

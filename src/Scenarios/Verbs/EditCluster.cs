@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>An <c>ocf</c> command that edits the cluster file, carried out by the code of that command.</summary>
+/// <summary>A verb that edits the cluster file with an <c>ocf</c> command, using that command's real code.</summary>
 internal sealed record EditCluster(string Command) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(
@@ -56,12 +56,13 @@ internal sealed record EditCluster(string Command) : DirectVerb
         var node = draw.OneOf<string>([.. draw.Cluster.Names]);
         var property = draw.OneOf("stop-all-resources=true", "batch-limit=1", "node-action-limit=1");
         // A single instance of a globally unique clone has no entry in the file, so set a property instead.
-        return new EditCluster(group.Instance is not null ? $"property set {property}" : draw.OneOf(
-            $"property set {property}",
-            $"constraint add location {group.Id} on {node} score={draw.OneOf("-INFINITY", "200")}",
-            group.Members is [_, .., var last]
-                ? $"resource update {last.Id} meta target-role=Stopped"
-                : $"resource update {group.Members[0].Id} op monitor timeout=30s"));
+        if (group.Instance is not null) return new EditCluster($"property set {property}");
+        var score = draw.OneOf("-INFINITY", "200");
+        var addConstraint = $"constraint add location {group.Id} on {node} score={score}";
+        var updateResource = group.Members is [_, .., var last]
+            ? $"resource update {last.Id} meta target-role=Stopped"
+            : $"resource update {group.Members[0].Id} op monitor timeout=30s";
+        return new EditCluster(draw.OneOf($"property set {property}", addConstraint, updateResource));
     }
 
     private static EditCluster DrawParameter(ChaosDraw draw) =>

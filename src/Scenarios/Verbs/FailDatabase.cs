@@ -1,6 +1,8 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A copy of a database under Ocf's own agent has a fault, while its machine and its agent work.</summary>
+/// <summary>
+/// A verb that injects a fault into a copy of a database under Ocf's own agent, while its machine and its agent work.
+/// </summary>
 /// <param name="Resource">Index in <c>ClusterConfiguration.Resources</c>.</param>
 internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFault How) : DirectVerb
 {

@@ -185,7 +185,9 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         return device < 0 ? null : new FailDevice(device, how, count, takes) { From = from };
     }
 
-    /// <summary>Returns the agent that the fault requires and the device does not have, or null if the fault is possible.</summary>
+    /// <summary>
+    /// Returns the agent that the fault requires and the device does not have, or null if the fault is possible.
+    /// </summary>
     private static string? LackedBy(FencingDevice device, DeviceFaultKind how) => how switch
     {
         DeviceFaultKind.Unshared when !device.IsPoisonPill => "fence_poison_pill",

@@ -1,6 +1,8 @@
 namespace Ocf.Scenarios;
 
-/// <summary>One of several networks loses the packets of some nodes, as with a broken cable, card or switch.</summary>
+/// <summary>
+/// A verb that makes one of several networks lose the packets of some nodes, as with a broken cable, card or switch.
+/// </summary>
 /// <param name="Network">The network's name in the cluster configuration.</param>
 public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability Loss) : DirectVerb
 {

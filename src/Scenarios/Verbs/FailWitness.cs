@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An arbiter, a quorum disk or the heuristics have a fault.</summary>
+/// <summary>A verb that injects a fault into an arbiter, a quorum disk or the heuristics.</summary>
 internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
 {
     private static readonly (string Word, WitnessFaultKind Value)[] Kinds =
@@ -100,7 +100,8 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             WitnessFaultKind.CrashOnWrite => $"{subject} fails after each write",
             WitnessFaultKind.Wipe => $"{subject} loses its store",
             _ => "the heuristics fail",
-        } + (fault.From is { } nodes ? $" for {stage.Cluster.NamesOf(nodes)}" : "");
+        };
+        if (fault.From is { } nodes) text += $" for {stage.Cluster.NamesOf(nodes)}";
         stage.Report(Kind.Name, node: null, text);
         var end = stage.Acts.BreakWitness(fault);
         return () =>

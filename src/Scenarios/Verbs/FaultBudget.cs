@@ -76,7 +76,9 @@ internal sealed record FaultBudget(
 
     internal override IReadOnlyList<Act> Needs => [Act.CutLinks, Act.SwitchPower, Act.KillProcess];
 
-    /// <summary>Returns this verb and one sample of each kind of move, so that their capabilities can be checked.</summary>
+    /// <summary>
+    /// Returns this verb and one sample of each kind of move, so that their capabilities can be checked.
+    /// </summary>
     internal override IEnumerable<Verb> Parts(ClusterConfiguration cluster) =>
         [this, .. Mix.Select(kind => kind.Make(cluster, NodeSet.Of(cluster.MemberNodes.Lowest)))];
 

@@ -5,13 +5,17 @@ namespace Ocf.Scenarios;
 /// <summary>Reads and writes <c>groups</c> of the verb <c>reconfigure</c>.</summary>
 internal static class GroupChangeText
 {
-    public static YamlSequence? Write(IReadOnlyList<GroupChange> changes) => changes.Count == 0 ? null : new(
-        Place: default,
-        [
-            .. changes.Select(each => new MappingBuilder().Add("id", each.Id)
-                .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
-                .AddUnless(each.CloneMax == 0, "clone-max", $"{each.CloneMax}").Mapping),
-        ]);
+    /// <summary>Returns the YAML list of the changes, or null if there are none.</summary>
+    public static YamlSequence? Write(IReadOnlyList<GroupChange> changes)
+    {
+        if (changes.Count == 0) return null;
+        var items = changes.Select(each => new MappingBuilder()
+            .Add("id", each.Id)
+            .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
+            .AddUnless(each.CloneMax == 0, "clone-max", $"{each.CloneMax}")
+            .Mapping);
+        return new(Place: default, [.. items]);
+    }
 
     public static List<GroupChange> Read(VerbReading reading, YamlNode? value)
     {
@@ -38,7 +42,9 @@ internal static class GroupChangeText
         return changes;
     }
 
-    /// <summary>Returns why the change does not fit the group, or null. A <c>cloneMax</c> of 0 means that the key is absent.</summary>
+    /// <summary>
+    /// Returns why the change does not fit the group, or null. A <c>cloneMax</c> of 0 means that the key is absent.
+    /// </summary>
     private static string? FindProblem(ResourceGroup group, string[] members, int cloneMax)
     {
         if (cloneMax > 0 && group.CloneOptions is null) return "is no clone, so it takes no 'clone-max'";

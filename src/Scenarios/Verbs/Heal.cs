@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Undoes every fault of the links that touch these nodes.</summary>
+/// <summary>A verb that undoes every fault of the links that touch these nodes.</summary>
 public sealed record Heal(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

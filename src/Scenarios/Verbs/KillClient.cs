@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The client that is changing the configuration dies, and no operator repeats its request.</summary>
+/// <summary>A verb that kills the client that is changing the configuration. No operator repeats its request.</summary>
 internal sealed record KillClient : DirectVerb
 {
     private const string Config = "config";

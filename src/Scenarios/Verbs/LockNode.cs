@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator locks these nodes out of the cluster, for as long as <see cref="Step.For"/> says.</summary>
+/// <summary>A verb that locks these nodes out of the cluster, for the duration of <see cref="Step.For"/>.</summary>
 public sealed record LockNode(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

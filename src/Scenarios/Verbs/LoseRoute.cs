@@ -1,6 +1,8 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that makes the cluster's routers stop answering these nodes. The nodes still reach each other.</summary>
+/// <summary>
+/// A verb that makes the cluster's routers stop answering these nodes. The nodes still reach each other.
+/// </summary>
 public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

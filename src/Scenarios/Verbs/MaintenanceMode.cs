@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary><c>ocf property set maintenance-mode=true</c>, or <c>false</c>.</summary>
+/// <summary>A verb that runs <c>ocf property set maintenance-mode=true</c>, or <c>false</c>.</summary>
 internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

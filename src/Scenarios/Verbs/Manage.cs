@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator takes back an <see cref="Unmanage"/>, or overrides <c>is-managed: false</c>.</summary>
+/// <summary>A verb that undoes an <see cref="Unmanage"/>, or overrides <c>is-managed: false</c>.</summary>
 internal sealed record Manage(int Group) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

@@ -7,7 +7,9 @@ internal sealed class MixReader(VerbReading reading)
 
     private readonly IReadOnlyList<ChaosKind> _kinds = reading.Context.Verbs.Faults;
 
-    /// <summary>Returns the default mix: each kind that the cluster can have, except those that a scenario must name.</summary>
+    /// <summary>
+    /// Returns the default mix: each kind that the cluster can have, except those that a scenario must name.
+    /// </summary>
     public IReadOnlyList<ChaosShare> Everything(bool beyond)
     {
         var mix = new List<ChaosShare>();

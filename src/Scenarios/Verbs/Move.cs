@@ -3,7 +3,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A verb with which an operator moves a group to a node, until <see cref="Unmove"/>. The move overrides every score except minus infinity.
+/// A verb with which an operator moves a group to a node, until <see cref="Unmove"/>. The move overrides every score
+/// except minus infinity.
 /// </summary>
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 /// <param name="To">The target is the first of these nodes. If there is none, nothing happens.</param>

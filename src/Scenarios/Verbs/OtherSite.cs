@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A fault or a planned move at the other sites of the arbitrated tickets.</summary>
+/// <summary>A verb that causes a fault or a planned move at the other sites of the arbitrated tickets.</summary>
 internal sealed record OtherSite(RivalAct Does) : DirectVerb
 {
     private static readonly (string Word, RivalAct Value)[] Acts =

@@ -79,9 +79,11 @@ internal sealed class PartitionDrawer(NodeChooser choose)
         var shared = new NodeSet[reaches.Length];
         foreach (var first in _all)
         {
+            // Add cliques until the node is in a group, and shares one with each node that it reaches.
             while (shared[first.Index].IsEmpty || !(reaches[first.Index] - shared[first.Index] - first).IsEmpty)
             {
-                var group = Grow(first, reaches, (reaches[first.Index] - shared[first.Index] - first));
+                var uncovered = reaches[first.Index] - shared[first.Index] - first;
+                var group = Grow(first, reaches, uncovered);
                 foreach (var node in group) shared[node.Index] |= group;
                 groups.Add(group);
             }

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The power cord is pulled: as <see cref="Crash"/>, but the machine stays off.</summary>
+/// <summary>A verb that cuts a machine's power like <see cref="Crash"/>, but leaves the machine off.</summary>
 public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The machine gets power, boots, and starts the cluster process. One that is suspended wakes up.
+/// A verb that powers a machine on, so that it boots and starts the cluster process. A suspended machine wakes up.
 /// </summary>
 public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
 {

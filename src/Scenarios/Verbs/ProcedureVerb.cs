@@ -21,8 +21,12 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
         "rotate-key", ProcedureKind.RotateKey, UseOfFor.Refused,
         "An operator has the cluster key replaced, at this node or, if that has no quorum, at another.");
 
-    public override VerbKind Kind =>
-        Procedure == ProcedureKind.AddNode ? Add : Procedure == ProcedureKind.RemoveNode ? Remove : Rotate;
+    public override VerbKind Kind => Procedure switch
+    {
+        ProcedureKind.AddNode => Add,
+        ProcedureKind.RemoveNode => Remove,
+        _ => Rotate,
+    };
 
     internal override IReadOnlyList<Act> Needs =>
         [Procedure == ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode];

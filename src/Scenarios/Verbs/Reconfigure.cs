@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator applies another cluster file to the running cluster, as with <c>ocf config apply</c>.</summary>
+/// <summary>A verb that applies another cluster file to the running cluster, like <c>ocf config apply</c>.</summary>
 public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 {
     private const int MaxVotes = 100;
@@ -120,8 +120,14 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     public override VerbKind Kind => Word;
 
-    internal override IReadOnlyList<Act> Needs =>
-        [!Change.Absent.IsEmpty ? Act.RemoveNode : Change.Groups.Count > 0 ? Act.ChangeGroups : Act.Reconfigure];
+    internal override IReadOnlyList<Act> Needs
+    {
+        get
+        {
+            if (!Change.Absent.IsEmpty) return [Act.RemoveNode];
+            return [Change.Groups.Count > 0 ? Act.ChangeGroups : Act.Reconfigure];
+        }
+    }
 
     internal override YamlNode Write(StepWriter steps)
     {
@@ -143,6 +149,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (Change.Devices.Count > 0)
             text.Add(
                 "fencing", new YamlSequence(Place: default, [.. Change.Devices.Select(each => Write(each, cluster))]));
+        // The default value is the opposite, so that these two flags are written even when they are false.
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
         if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
         if (Change.Quorum is { } quorum) text.Add("quorum", QuorumWriter.Write(quorum).Mapping);

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary><c>ocf cluster recover</c>, by an operator who has made sure that the absent members are off.</summary>
+/// <summary>A verb that runs <c>ocf cluster recover</c>, provided that all absent members are off.</summary>
 internal sealed record Recover(NodeSelector Nodes) : DirectVerb
 {
     private const string Command = "cluster recover";

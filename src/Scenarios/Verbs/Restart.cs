@@ -80,7 +80,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             foreach (var node in restart.Nodes.Named)
                 Begin(run.Stage, node, restart.DownFor.First, () =>
                 {
-                    if (--open == 0) done();
+                    open--;
+                    if (open == 0) done();
                 });
     }
 
@@ -124,7 +125,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             if (isOver) return;
             SwitchOn(stage, node);
             // The node may be fenced while it boots, because the cluster must fence any node that it does not know to
-            // be off (a-restart-powers-on-a-node-that-is-fenced-while-it-boots).
+            // be off. See the scenario a-restart-powers-on-a-node-that-is-fenced-while-it-boots.
             stage.When(() => isOver || IsMember(stage, node) || IsFencedOff(stage, node), () =>
             {
                 if (IsFencedOff(stage, node)) StartLater();
@@ -133,7 +134,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         }
 
         // Wait longer the next time, since a second fencing shows that the device is slow. Interrupting each
-        // confirmation would cause an endless loop (a-node-that-is-switched-on-too-early-is-fenced-once-more).
+        // confirmation would cause an endless loop. See the scenario
+        // a-node-that-is-switched-on-too-early-is-fenced-once-more.
         void StartLater()
         {
             stage.After(offFor, Start);

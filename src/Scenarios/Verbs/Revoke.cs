@@ -5,6 +5,8 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A verb that revokes a ticket or puts it in standby, like <c>ocf ticket revoke</c> and <c>ocf ticket standby</c>.
 /// </summary>
+/// <param name="Of">The ticket and the nodes at which the command is given, held as the opposite verb.</param>
+/// <param name="IsStandby">True to put the ticket in standby instead of revoking it.</param>
 internal sealed record Revoke(Grant Of, bool IsStandby) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

@@ -60,6 +60,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
         ? false
         : Of(node)?.Any(each => each.Name.Name.StartsWith(Health, StringComparison.Ordinal) && each.Value != "green");
 
+    /// <summary>Returns whether the rule holds on the node, or null if the checker cannot tell.</summary>
     public bool? Fits(Rule rule, NodeId node) => rule.Conditions
         .Select(each => each switch
         {
@@ -70,6 +71,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
         })
         .Aggregate((bool?)!rule.Any, (all, each) => rule.Any ? all | each : all & each);
 
+    /// <summary>Returns whether the date condition holds at that time, or null if it uses an unknown part.</summary>
     public static bool? Fits(DateCondition date, long second)
     {
         if (date.Specification is not { } parts) return !(second < date.Start) && !(second > date.End);

@@ -54,7 +54,9 @@ internal sealed class FileDemands
     /// <summary>The prerequisites of each resource. Like the other lookups, this is keyed by resource index.</summary>
     public ILookup<int, Prerequisite> NeededBy { get; }
 
-    /// <summary>The symmetrical prerequisites in which each resource comes first, so that its dependents must stop before it.</summary>
+    /// <summary>
+    /// The symmetrical prerequisites in which each resource comes first, so that its dependents must stop before it.
+    /// </summary>
     public ILookup<int, Prerequisite> UsersOf { get; }
 
     /// <summary>The colocations in which each resource takes part, on either side.</summary>

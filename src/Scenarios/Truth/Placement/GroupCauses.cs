@@ -21,7 +21,8 @@ internal sealed class GroupCauses(IServiceTruth truth, int index)
     private ClusterConfiguration? _file;
     private List<DateCondition> _dates = [];
 
-    // The values at the last check, to detect changes. The group is broken if a member has too many instances, or is missing on a node where it may count as running.
+    // The values at the last check, to detect changes. The group is broken if a member has too many instances, or is
+    // missing on a node where it may count as running.
     private int _disturbances;
     private bool _isBroken;
     private bool _isExpiryPaused;

@@ -52,7 +52,7 @@ internal sealed class NodeCauses(IServiceTruth truth)
     /// <summary>The nodes that have had quorum and their storage.</summary>
     public NodeSet Present => _present.Nodes;
 
-    /// <summary>The nodes of <c>Present</c> that may have just become available.</summary>
+    /// <summary>The nodes of <see cref="Present"/> that may have just become available.</summary>
     public NodeSet Arrived => (_arrived.Nodes | Degraded | Lagging | truth.Exemptions.Commands.Freed) & Present;
 
     /// <summary>The nodes that may count as degraded for <c>sick-node-handover</c>.</summary>
@@ -132,8 +132,8 @@ internal sealed class NodeCauses(IServiceTruth truth)
 
     /// <summary>
     /// Marks a node as arrived when its fence device finally confirms its storage access, because it runs nothing until
-    /// then. The answer may come one timeout after the repair
-    /// (a-node-gets-its-resource-back-when-its-fence-device-answers).
+    /// then. The answer may come one timeout after the repair. See the scenario
+    /// a-node-gets-its-resource-back-when-its-fence-device-answers.
     /// </summary>
     private void NoteLateAnswers()
     {

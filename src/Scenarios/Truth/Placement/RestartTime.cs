@@ -12,6 +12,7 @@ public static class RestartTime
     private static readonly AgentAction[] Actions =
         [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
 
+    /// <summary>Returns the sum of the longest modelled durations of all those actions.</summary>
     public static TimeSpan Of(ResourceGroup service, ClusterConfiguration cluster, AgentModels agents) => new((
         from tied in TiedGroups.Of(service, cluster)
         from resource in tied.Members

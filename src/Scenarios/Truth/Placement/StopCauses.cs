@@ -67,8 +67,8 @@ internal sealed class StopCauses(IServiceTruth truth)
 
     /// <summary>
     /// Returns whether the configuration requires fencing the node because of a failure or a lost ticket. A lost ticket
-    /// counts while the resource keeps running, for example during a delay
-    /// (a-lost-ticket-has-its-node-fenced-after-a-delay).
+    /// counts while the resource keeps running, for example during a delay. See the scenario
+    /// a-lost-ticket-has-its-node-fenced-after-a-delay.
     /// </summary>
     public bool CallsForFencing(NodeId node) => _stuck.Nodes.Contains(node)
         || truth.Cluster.Resources.Any(each => FencesOnFailure(each) && HasFailed(each, node))
@@ -81,6 +81,7 @@ internal sealed class StopCauses(IServiceTruth truth)
         || (Nodes.Unsteady.Contains(node) && MayCauseMove)
         || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
 
+    /// <summary>Returns whether the cluster has a legitimate reason to stop the group on the node.</summary>
     public bool HasReason(ResourceGroup group, NodeId node) => HasOwnReason(group, node) || HasRival(group, node);
 
     /// <summary>
@@ -112,7 +113,7 @@ internal sealed class StopCauses(IServiceTruth truth)
 
     /// <summary>
     /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may act on that before it
-    /// reports it (a-slow-node-stops-a-resource-when-its-lease-ends).
+    /// reports it. See the scenario a-slow-node-stops-a-resource-when-its-lease-ends.
     /// </summary>
     private bool HasExpired(TicketConstraint ticket, NodeId node) =>
         _leased.Contains(ticket.Ticket) && !_revoked.Contains(ticket.Ticket) && !truth.RemoteNodes.Contains(node)
@@ -120,7 +121,8 @@ internal sealed class StopCauses(IServiceTruth truth)
 
     /// <summary>
     /// Returns whether the group is stuck half started, because the node does not know whether it has its storage and
-    /// so starts nothing. A group runs only as a whole (a-half-started-group-leaves-a-node-whose-fence-device-errs).
+    /// so starts nothing. A group runs only as a whole. See the scenario
+    /// a-half-started-group-leaves-a-node-whose-fence-device-errs.
     /// </summary>
     private bool IsHalfStarted(ResourceGroup group, NodeId node) => Nodes.Unchecked.Contains(node)
         && group.StartedMembers > 1 && !truth.ActiveOn(group.Members[group.StartedMembers - 1].Index).Contains(node);
@@ -148,8 +150,12 @@ internal sealed class StopCauses(IServiceTruth truth)
         // A complete snapshot of the attributes shows a removal only as a missing name, so all count as set now.
         foreach (var name in changed.IsWhole ? _setAt.Keys.ToArray() : []) _setAt[name] = truth.Now;
         foreach (var (name, value) in changed.Changes)
-            if (name != AttributeName.Ticket(name.Owner)) _setAt[name.Name] = truth.Now;
-            else Note(name.Owner, isRevoked: value != AttributeName.Granted);
+        {
+            var isTicket = name == AttributeName.Ticket(name.Owner);
+            if (isTicket) Note(name.Owner, isRevoked: value != AttributeName.Granted);
+            else _setAt[name.Name] = truth.Now;
+        }
+
         if (changed is not { IsWhole: true, IsCurrent: true }) return;
 
         // A ticket that the current snapshot lacks counts as revoked, if its group may have run somewhere.

@@ -6,7 +6,9 @@ namespace Ocf.Scenarios;
 /// <summary>Finds the groups whose placement or start may depend on each other.</summary>
 internal static class TiedGroups
 {
-    /// <summary>Returns the group, and all groups that a chain of colocations and orders joins to it, in either direction.</summary>
+    /// <summary>
+    /// Returns the group, and all groups that a chain of colocations and orders joins to it, in either direction.
+    /// </summary>
     public static List<ResourceGroup> Of(ResourceGroup group, ClusterConfiguration cluster)
     {
         (string One, string Other)[] ties =

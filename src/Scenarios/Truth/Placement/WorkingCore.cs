@@ -24,7 +24,9 @@ internal sealed class WorkingCore(ITruth truth)
         Quorate,
     }
 
-    /// <summary>Predicts which nodes the quorum rules favour. Null with <c>two-node</c>, or if only the majority counts.</summary>
+    /// <summary>
+    /// Predicts which nodes the quorum rules favour. Null with <c>two-node</c>, or if only the majority counts.
+    /// </summary>
     private DueWinners? Winners => truth.Cluster.Quorum.TwoNode ? null : truth.Exemptions.Quorums.Winners;
 
     /// <summary>
@@ -129,7 +131,10 @@ internal sealed class WorkingCore(ITruth truth)
         return true;
     }
 
-    /// <summary>Returns whether the nodes have a majority of the votes. With <c>two-node</c>, one node is enough if the other is off, or if it has quorum already.</summary>
+    /// <summary>
+    /// Returns whether the nodes have a majority of the votes. With <c>two-node</c>, one node is enough if the other is
+    /// off, or if it has quorum already.
+    /// </summary>
     public bool HasMostVotes(NodeSet group)
     {
         group -= truth.RemoteNodes;
