@@ -78,5 +78,4 @@ public sealed record ClusterDraw(
     }
 
     private static bool IsValidRange(int min, int max) => min >= 1 && min <= max && max <= MaxNodes;
-
 }

@@ -65,6 +65,7 @@ internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)
     private MappingBuilder Timing()
     {
         var token = TimeSpan.FromMilliseconds(_options.OneOf(1000, 1000, 300, 500, 2000, 5000));
+        // The consensus timeout is drawn in tenths of the token. Each time is written only if it is not its default.
         return new MappingBuilder()
             .AddTime("token", token, TimingOptions.Default.Token)
             .AddTime("consensus", token * _options.OneOf(12, 12, 15, 30) / 10, token * 12 / 10)

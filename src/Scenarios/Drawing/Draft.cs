@@ -90,6 +90,7 @@ internal sealed class Draft
     /// <summary>Chooses an item at random. Listing an item several times makes it more likely.</summary>
     public string OneOf(params ReadOnlySpan<string> items) => _random.OneOf(items);
 
+    /// <summary>Returns a value from a section of the cluster; empty if it is not set.</summary>
     public string Get(string section, string key) => Part(Cluster, section).TextOf(key);
 
     public string GetOfNode(string node, string key) => Part(Part(Cluster, "nodes"), node).TextOf(key);
@@ -130,7 +131,7 @@ internal sealed class Draft
             : each),
     ]);
 
-    /// <summary>Appends to a list of the cluster. Here and below, an item is a mapping without its braces.</summary>
+    /// <summary>Appends to a list of the cluster. In all Add methods, an item is a YAML mapping without its braces.</summary>
     public void Add(string list, string item) => Cluster = Append(Cluster, list, item);
 
     public void AddStep(string item) => File = Append(File, "steps", item);

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The features that decide how a run of the swarm ends. No run has two of them.</summary>
+/// <summary>
+/// The names of the swarm features that decide how a generated run ends. Such features exclude each other through this
+/// list, so that no run has two of them.
+/// </summary>
 internal static class SwarmEndings
 {
     public static IReadOnlyList<string> All { get; } =

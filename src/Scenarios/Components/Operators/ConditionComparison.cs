@@ -15,9 +15,9 @@ internal interface IConditionTruth
 }
 
 /// <summary>
-/// Checks L10: evaluates each fact, for each node and resource, on both a node's snapshot and the ground truth. The
-/// node's answer must equal the truth, or be unknown with bounds that contain the truth. A fact that changes between
-/// the request and the answer is skipped, because it has two correct values.
+/// Checks invariant L10 (true conditions): evaluates each fact, for each node and resource, on both a node's status
+/// snapshot and the ground truth. The node's answer must equal the truth, or be unknown with bounds that contain the
+/// truth. A fact that changes between the request and the answer is skipped, because it has two correct values.
 /// </summary>
 internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth fencing) : IChecker
 {
@@ -33,6 +33,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     public IReadOnlyDictionary<string, object?> ReadTruth() =>
         Questions().ToDictionary(each => each.Text, each => Ask(LiveFacts.All[each.Fact], each.Of(each.Resource)));
 
+    /// <summary>Compares a node's snapshot with the ground truth, and records the first difference.</summary>
     public void Compare(NodeId asked, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> before)
     {
         var live = new StatusFacts(snapshot).All;
@@ -44,11 +45,12 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
             if (question.Resource >= 0 && place < 0) continue;
             if (question.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
             var real = Ask(LiveFacts.All[question.Fact], question.Of(question.Resource));
-            if (Ask(live[question.Fact], question.Of(place)) is not { } reported
-                || !Equals(real, before.GetValueOrDefault(question.Text))) continue;
+            if (Ask(live[question.Fact], question.Of(place)) is not { } reported) continue;
+            var hasChangedSinceRequest = !Equals(real, before.GetValueOrDefault(question.Text));
+            if (hasChangedSinceRequest) continue;
             IsExercised = true;
-            if (Agree(question, reported, real, snapshot.Details.Waits.Count > 0)
-                || IsExcused(question, asked, snapshot)) continue;
+            if (Agree(question, reported, real, snapshot.Details.Waits.Count > 0)) continue;
+            if (IsExcused(question, asked, snapshot)) continue;
             _offence ??=
                 $"{truth.Cluster.NameOf(asked)} says that {question.Text} is {Show(reported)}, and it is {Show(real)}";
         }
@@ -77,6 +79,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         return StatusDoubts.Excuse(truth, answer);
     }
 
+    /// <summary>Lists each fact once for every node and resource that it accepts as an argument.</summary>
     private IEnumerable<Question> Questions() =>
         from fact in LiveFacts.All.Index()
         let takes = fact.Item.Parameters

@@ -2,7 +2,10 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The swarm features that add operator commands alongside the faults.</summary>
+/// <summary>
+/// The swarm features that add operator commands alongside the faults. Each feature is drawn for one in <c>OneIn</c>
+/// generated scenarios, and adds steps, written in YAML, to the scenario's draft.
+/// </summary>
 internal static class OperatorFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =

@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class VacantEntries(IExactTruth truth)
 {
+    // By client: its node, and the key that it has asked to hold. Includes the clients that hold their key already.
     private readonly OrderedDictionary<object, (NodeId Node, string Key)> _candidates = [];
 
     public bool IsExercised { get; private set; }

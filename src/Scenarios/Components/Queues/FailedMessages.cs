@@ -33,6 +33,7 @@ internal sealed class FailedMessages
         else _mayBeRemoved.Add(edit.Number);
     }
 
+    /// <summary>Records a committed retry or removal of a message. Returns the violation, or null.</summary>
     public string? OnDone(EditQueue edit, ulong revision)
     {
         if (edit.Retries)
@@ -45,6 +46,7 @@ internal sealed class FailedMessages
         return isFirstRemoval ? null : $"removes message {edit.Number} again";
     }
 
+    /// <summary>Checks a delivery to a worker. Returns the violation, or null.</summary>
     public string? Judge(QueuedMessage message)
     {
         var (number, text, _, attempt, token) = message;
@@ -52,6 +54,7 @@ internal sealed class FailedMessages
         if (_unlimited.Contains(text)) return null;
         // The limit of a plain put is not checked, because it holds only at protocol level 4.
         var hasLimit = _limits.TryGetValue(text, out var limit);
+        // Each retry by an operator grants the limit anew, so every multiple of the limit may be the last attempt.
         var mayBeLastAttempt = hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.FirstAttempts;
         if (mayBeLastAttempt) _failed.Add(number);
         return hasLimit && attempt > limit * (1 + _retries.GetValueOrDefault(number))
@@ -59,6 +62,7 @@ internal sealed class FailedMessages
             : null;
     }
 
+    /// <summary>Checks the failure marks in a listing of the queue. Returns the violation, or null.</summary>
     public string? Judge(QueueListed listed)
     {
         foreach (var (number, text, _, attempts, hasFailed, _) in listed.Messages)

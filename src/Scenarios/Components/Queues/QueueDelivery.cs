@@ -33,12 +33,17 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
 
     protected override bool WaitsForQuorum => true;
 
-    protected override string? Awaited(User client) => client.Asked is not TakeFromQueue ? null : (
-        from message in _numbers
-        where _queues[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
-        where _failed.IsOwed(message.Value) && Clients.All(worker => worker.Has?.Number != message.Value)
-        orderby message.Value
-        select $"message {message.Value} of '{client.Queue}'").FirstOrDefault();
+    protected override string? Awaited(User client)
+    {
+        if (client.Asked is not TakeFromQueue) return null;
+        var availableMessages =
+            from message in _numbers
+            where _queues[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
+            where _failed.IsOwed(message.Value) && Clients.All(worker => worker.Has?.Number != message.Value)
+            orderby message.Value
+            select $"message {message.Value} of '{client.Queue}'";
+        return availableMessages.FirstOrDefault();
+    }
 
     protected override string? Judge(User client, Message what)
     {
@@ -85,7 +90,8 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
                 _mayBeFinished.Add(message.Number);
                 return null;
             case QueueTold when asked is FinishInQueue && client.Has is { } message:
-                return _finished.Add(message.Number) && _lastAttempts[message.Number] == message.Attempt
+                var isFirstFinish = _finished.Add(message.Number);
+                return isFirstFinish && _lastAttempts[message.Number] == message.Attempt
                     ? null
                     : $"finishes message {message.Number}, which another worker has got after it";
             default:
@@ -116,6 +122,7 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
         /// <summary>The request that has no answer yet.</summary>
         public ClientRequest? Asked { get; set; }
 
+        /// <summary>The message that this worker is processing; null if it has none.</summary>
         public QueuedMessage? Has { get; set; }
     }
 }

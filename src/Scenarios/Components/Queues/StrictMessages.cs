@@ -39,6 +39,7 @@ internal sealed class StrictMessages
         return null;
     }
 
+    /// <summary>Whether a message that was queued behind a strict message was delivered no later than it.</summary>
     private bool Passes(QueuedMessage later, QueuedMessage first) =>
         later.Number > first.Number && later.Priority >= first.Priority && later.Token <= first.Token
         && _strict.Contains(first.Text) && !_retried.Contains(first.Number);

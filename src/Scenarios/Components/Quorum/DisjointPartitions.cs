@@ -60,7 +60,9 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
     private bool SplitsPair(View one, View other)
     {
         var cluster = truth.ExactFor("the votes by which each view counts")?.VotesOf(one) ?? truth.Cluster;
-        return (truth.Exemptions.Quorums.Winners?.MayBePair ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode))
+        var mayBePair =
+            truth.Exemptions.Quorums.Winners?.MayBePair ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
+        return mayBePair
             && cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes)
             && ((one.Nodes | other.Nodes) - truth.RemoteNodes).Count == 2;
     }

@@ -41,9 +41,8 @@ internal sealed class OnePrimary(IServiceTruth truth) : IChecker
     public string? Look()
     {
         FollowWhoHasSeenAll();
-        if (truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasRules)
-            if (FindOneThatDidNotWait() is { } offence)
-                return offence;
+        var mayNeedWaitForAll = truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasRules;
+        if (mayNeedWaitForAll && FindOneThatDidNotWait() is { } offence) return offence;
         if (_scoped.Check() is { } start) return start;
         return FindStartWithoutQuorum() ?? _histories.Check() ?? _partitions.Look();
     }
@@ -62,10 +61,11 @@ internal sealed class OnePrimary(IServiceTruth truth) : IChecker
 
         foreach (var i in truth.ChangedResources)
         {
-            var start = FindStartWithoutQuorum(truth.Resource(i));
-            if ((start ?? FindStartWithoutQuorum(truth.Promotion(i))) is not { } node) continue;
+            var startingNode = FindStartWithoutQuorum(truth.Resource(i));
+            var offender = startingNode ?? FindStartWithoutQuorum(truth.Promotion(i));
+            if (offender is not { } node) continue;
             if (QuorumIgnoredExemption.Excuses(truth)) continue;
-            var does = start is null ? "promotes" : "starts";
+            var does = startingNode is null ? "promotes" : "starts";
             return $"{truth.Cluster.NameOf(node)} {does} {truth.Cluster.Resources[i].Id} without quorum";
         }
 

@@ -42,11 +42,10 @@ internal sealed class QuorumSuccession(ITruth truth)
                 && _views.Find(each => IsForgotten(each, view)) is { } forgotten && !MayForget())
                 return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
             if (Add(view) is not { } place || exact is null) continue;
-            if (!IsEntitled(place, truth.Cluster, exact.Witness)
-                && !VotesInTransitionExemption.ExcusesQuorum(
-                    exact, view, file => IsEntitled(place, file, exact.Witness))
-                && !ZonesNotStoredExemption.Excuses(exact, view, _hasPlainBeginning))
-                return $"{Describe(view)} has quorum, which no rule gives it";
+            var isQuorumJustified = IsEntitled(place, truth.Cluster, exact.Witness)
+                || VotesInTransitionExemption.ExcusesQuorum(exact, view, file => IsEntitled(place, file, exact.Witness))
+                || ZonesNotStoredExemption.Excuses(exact, view, _hasPlainBeginning);
+            if (!isQuorumJustified) return $"{Describe(view)} has quorum, which no rule gives it";
             if ((FindGap(place - 1) ?? FindGap(place)) is { } gap && !FoundedAnewExemption.Excuses(truth)) return gap;
         }
 
@@ -97,6 +96,7 @@ internal sealed class QuorumSuccession(ITruth truth)
 
     private int DiskIn(View view, NodeId node) => truth.DiskOf(node, view.IncarnationOf(node));
 
+    /// <summary>Returns a violation if the view at that index and the next one have no common member.</summary>
     private string? FindGap(int place)
     {
         if (place < 0 || place + 1 == _views.Count) return null;
@@ -113,11 +113,12 @@ internal sealed class QuorumSuccession(ITruth truth)
             : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
     }
 
-    /// <summary>Whether a rule of this file gives quorum to the view at that index. A lead is positive for a majority of the votes, and zero for a tie.</summary>
+    /// <summary>Whether a quorum rule of the given cluster file gives quorum to the view at that index.</summary>
     private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)
     {
         var view = _views[place];
         var rules = file.Quorum;
+        // Positive for a majority of the votes, and zero for a tie.
         var lead = MostVotes.Weigh(view.Nodes, file);
         if (lead > 0 || rules.TwoNode) return true;
         if (rules.LastManStanding is null)

@@ -50,8 +50,10 @@ internal static class RuleFeatures
         Aimed("a planned reboot of each half", oneIn: 4, AddReboots),
     ];
 
+    /// <summary>Whether the draft has a quorum rule. The rules are the first entries of <see cref="All"/>.</summary>
     public static bool HasRule(Draft draft) => All.Take(Rules.Length).Any(draft.Has);
 
+    /// <summary>Creates a feature whose faults apply only to a draft that has a quorum rule.</summary>
     private static Feature Aimed(string name, int oneIn, Action<Draft> add, params string[] excludes) =>
         new(name, oneIn, add)
         {
@@ -60,6 +62,7 @@ internal static class RuleFeatures
             Excludes = [.. WithoutRules, "an added quorum rule", .. excludes],
         };
 
+    /// <summary>Creates a feature whose faults apply only to a draft that has an arbiter or a quorum disk.</summary>
     private static Feature AtWitness(string name, int oneIn, Action<Draft> add, params string[] more) =>
         Aimed(name, oneIn, add, [.. Endings, .. SwarmEndings.All, "a change of quorum rules", .. more]) with
         {

@@ -40,7 +40,8 @@ internal sealed class SeparateHistories(IServiceTruth truth)
     private bool IsKnownToPeers(NodeId node)
     {
         var timing = truth.TimingOf(node);
-        return truth.SoundSince(node) is { } sound && truth.Now - Math.Max(sound, _stores[node.Index].Since)
-            > (timing.Token + timing.Consensus).Ticks * Settling.Memory;
+        if (truth.SoundSince(node) is not { } sound) return false;
+        var elapsedTicks = truth.Now - Math.Max(sound, _stores[node.Index].Since);
+        return elapsedTicks > (timing.Token + timing.Consensus).Ticks * Settling.Memory;
     }
 }

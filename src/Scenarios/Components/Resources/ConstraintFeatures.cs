@@ -55,9 +55,11 @@ internal static class ConstraintFeatures
         }),
     ];
 
+    /// <summary>Creates a feature that applies only to a draft that has <see cref="Stack"/>.</summary>
     private static Feature OnStack(string name, int oneIn, Action<Draft> add) =>
         new(name, oneIn, add) { Fits = draft => draft.Has(Stack), Excludes = Upgrades };
 
+    /// <summary>Adds a replicated disk, a file system with a server on its primary, and a client of that server.</summary>
     private static void AddStack(Draft draft)
     {
         draft.Add(

@@ -71,10 +71,12 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         var members = core - truth.RemoteNodes;
         if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
-            return EmptyDisksExemption.ExcusesAbsence(truth, members, degraded)
-                || DivergedHistoriesExemption.ExcusesAbsence(truth)
-                    ? null
-                    : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+        {
+            var isExcused = EmptyDisksExemption.ExcusesAbsence(truth, members, degraded)
+                || DivergedHistoriesExemption.ExcusesAbsence(truth);
+            return isExcused ? null : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+        }
+
         if (MayLackQuorum(members)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
@@ -126,6 +128,10 @@ internal sealed class Converges(ITruth truth) : IChecker
             : null;
     }
 
+    /// <summary>
+    /// Reports a member of the group that runs on the given nodes although it is deleted, has outdated parameters, or
+    /// contradicts its target role or quorum scope.
+    /// </summary>
     /// <param name="viewer">The node whose view counts for a <c>quorum-scope</c>.</param>
     private string? FindOutdated(ResourceGroup group, NodeSet left, NodeId viewer)
     {
@@ -153,13 +159,17 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindIdle(ResourceGroup group, RunnableNodes runnable, RecoveryDoubts doubts)
     {
         var nodes = runnable.For(group);
+        var notStarted = doubts.Demand(
+            nodes, doubts.About(group, nodes, Role.Started), left => FindStopped(group, left, runnable));
+        if (notStarted is not null) return notStarted;
+
+        var notPromoted = doubts.Demand(
+            runnable.ForPromotion(group, nodes), doubts.About(group, nodes, Role.Promoted),
+            left => FindUnpromoted(group, left));
+        if (notPromoted is not null) return notPromoted;
+
         return doubts.Demand(
-                nodes, doubts.About(group, nodes, Role.Started), left => FindStopped(group, left, runnable))
-            ?? doubts.Demand(
-                runnable.ForPromotion(group, nodes), doubts.About(group, nodes, Role.Promoted),
-                left => FindUnpromoted(group, left))
-            ?? doubts.Demand(
-                nodes, doubts.About(group, nodes, Role.Promoted), left => FindUnhealed(group.Members[0], left));
+            nodes, doubts.About(group, nodes, Role.Promoted), left => FindUnhealed(group.Members[0], left));
     }
 
     /// <summary>

@@ -34,15 +34,17 @@ internal sealed class Exclusive(ITruth truth) : IChecker
         if (IsTooMany(promoted, resource.MaxPromoted, truth.Promotion(index))
             && !SwitchoverWithoutStopExemption.Excuses(truth, resource, promoted))
             return Describe(resource.Id, "promoted", promoted);
-        return resource.Instance is { Owner: var clone, Number: var number }
-            ? Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number])
-            : null;
+        if (resource.Instance is not { Owner: var clone, Number: var number }) return null;
+
+        // The instances of a globally unique clone are consecutive groups.
+        var firstInstanceIndex = truth.Cluster.FindGroupWith(resource.Id) - number;
+        return CheckUniqueClone(clone, truth.Cluster.Groups[firstInstanceIndex]);
     }
 
     private bool IsTooMany(NodeSet nodes, int most, ResourceTruth known) => 
         nodes.Count > most && !ByHandExemption.Excuses(truth, known, nodes, most);
 
-    private string? Look(UniqueClone clone, ResourceGroup first)
+    private string? CheckUniqueClone(UniqueClone clone, ResourceGroup first)
     {
         var promoted = 0;
         foreach (var node in truth.Cluster.AllNodes)

@@ -118,5 +118,6 @@ public sealed class FailoverWatch(int nodes, int resources)
         return true;
     }
 
+    /// <summary>The time of a node's fault and, by resource index, whether the resource ran then.</summary>
     private sealed record Loss(TimeSpan Since, bool[] Ran);
 }

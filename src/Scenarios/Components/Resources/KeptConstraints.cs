@@ -54,6 +54,7 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     private static string? FindMissingNotification(BegunAction begun) =>
         begun is { IsUnannounced: true, Order.At: 0 } ? "its agent was not notified of that" : null;
 
+    /// <summary>Reports a resource that must run before this one, and does not run on enough nodes or on this node.</summary>
     private string? FindMissing(BegunAction begun, InRole own)
     {
         foreach (var need in Demanded(file => file.NeededBy[own.Resource]))
@@ -89,9 +90,11 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
             var remoteScope = isOnlyOne ? truth.Nodes : default;
             var users = (then.PresentOn - then.DemotedOnRecord) & (need.IsLocal ? here : remoteScope);
             foreach (var node in users)
-                if (!IsExcused(begun, need.Then, node)
-                    && !(need.First.IsPromoted && _unseen.ExcusesUnnoticed(first, begun.Node)))
-                    return $"{need.Then.NameIn(_newest)} depends on it and runs on {_newest.NameOf(node)}";
+            {
+                if (IsExcused(begun, need.Then, node)) continue;
+                if (need.First.IsPromoted && _unseen.ExcusesUnnoticed(first, begun.Node)) continue;
+                return $"{need.Then.NameIn(_newest)} depends on it and runs on {_newest.NameOf(node)}";
+            }
         }
 
         return null;
@@ -110,9 +113,12 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         if (!wasDisabledEarlier || begun.Order.At == 0 || role.StartedOn.Contains(begun.Node)) return null;
         var tied = TiedGroups.Of(group, _newest);
         foreach (var node in role.ActiveOn - role.DemotedOnRecord)
-            if (!StaleDecisionExemption.ExcusesOrder(truth, begun.Order) && !_unseen.ExcusesDisturbed(tied)
-                && !tied.Exists(each => IsExcused(begun, new(each.Members[0].Index), node)))
-                return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
+        {
+            if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order) || _unseen.ExcusesDisturbed(tied)) continue;
+            if (tied.Exists(each => IsExcused(begun, new(each.Members[0].Index), node))) continue;
+            return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
+        }
+
         return null;
     }
 
@@ -129,10 +135,13 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
         return null;
     }
 
-    private string? FindBan(BegunAction begun) => begun.Action != AgentAction.Promote
-        && Files.All(file => NamedNodes.Forbid(file, file.Groups[GroupOf(begun.Resource).Index], begun.Node))
-            ? "the file bans it from that node"
-            : null;
+    private string? FindBan(BegunAction begun)
+    {
+        if (begun.Action == AgentAction.Promote) return null;
+        var isBanned =
+            Files.All(file => NamedNodes.Forbid(file, file.Groups[GroupOf(begun.Resource).Index], begun.Node));
+        return isBanned ? "the file bans it from that node" : null;
+    }
 
     private string? FindShortage(BegunAction begun)
     {
@@ -156,11 +165,12 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
             amounts.FirstOrDefault(each => each.Key == name).Value;
     }
 
-    /// <summary>Whether the cluster could not end that other instance first.</summary>
+    /// <summary>Whether an exemption explains why the cluster could not first stop the other instance on that node.</summary>
     private bool IsExcused(BegunAction begun, InRole other, NodeId node) =>
         _unseen.ExcusesHidden(begun.Order, other.Resource, node) || OutOfReachExemption.Excuses(truth, begun, node)
         || _leftAlone.Excuses(begun, other, node, Files);
 
+    /// <summary>Returns the selected constraints that every recent file has. Finding one marks the checker as exercised.</summary>
     private IEnumerable<T> Demanded<T>(Func<FileDemands, IEnumerable<T>> select)
     {
         foreach (var demand in select(FileDemands.Of(_newest)))

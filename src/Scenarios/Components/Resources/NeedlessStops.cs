@@ -21,6 +21,8 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
 
     private readonly QuorumLossDoubts _doubts = new(truth);
+
+    // Nodes whose loss of quorum is not clearly legitimate, but may be explained by an exemption.
     private readonly RecentNodes _inDoubt = new(truth.Exemptions.Settling);
 
     // Nodes that had a reason to stop everything.
@@ -150,7 +152,8 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
             since = null;
         }
         else if (_quorateIncarnation[node.Index] > 0) since ??= truth.Now;
-        return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
+        if (hasWaited) return true;
+        return since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node));
     }
 
     /// <summary>
@@ -174,8 +177,12 @@ internal sealed class NeedlessStops(IServiceTruth truth, StopCauses causes)
     /// Returns whether the node's fencing is in progress or recent. The request was judged when it was made, and keeps
     /// the node out even if it has recovered (a-healed-node-may-lose-its-quorum-while-it-is-being-fenced).
     /// </summary>
-    private bool IsBeingFenced(NodeId node) =>
-        truth.Fencing.Entries.LastOrDefault(entry => entry.Target == node) is { } last
-        && !truth.HasLasted(
-            last.Time + (last.Kind == FencingKind.Asked ? truth.Cluster.Properties.FencingTimeout.Ticks : 0));
+    private bool IsBeingFenced(NodeId node)
+    {
+        if (truth.Fencing.Entries.LastOrDefault(entry => entry.Target == node) is not { } last) return false;
+
+        // An unanswered request may stay in progress until the fencing timeout.
+        var pendingTicks = last.Kind == FencingKind.Asked ? truth.Cluster.Properties.FencingTimeout.Ticks : 0;
+        return !truth.HasLasted(last.Time + pendingTicks);
+    }
 }

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What conditions can ask about resources.</summary>
+/// <summary>The facts about resources that a scenario's conditions can use. A fact is null where it cannot be known.</summary>
 internal static class ResourceFacts
 {
     public static IReadOnlyList<Fact> All { get; } =
@@ -68,8 +68,10 @@ internal static class ResourceFacts
     private static int? MissedUpdates(IFacts facts, int[] resources) =>
         facts is IExactTruth exact ? resources.Sum(exact.MissedNews) : null;
 
-    private static int? Outdated(IFacts facts, int[] resources) =>
-        facts is IExactTruth exact ? resources.Sum(exact.Outdated)
-        : facts is ITruth truth ? resources.Sum(each => truth.OutdatedOn(each).Count)
-        : null;
+    private static int? Outdated(IFacts facts, int[] resources)
+    {
+        if (facts is IExactTruth exact) return resources.Sum(exact.Outdated);
+        if (facts is ITruth truth) return resources.Sum(each => truth.OutdatedOn(each).Count);
+        return null;
+    }
 }

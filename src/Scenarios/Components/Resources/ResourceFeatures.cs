@@ -45,6 +45,7 @@ internal static class ResourceFeatures
         new("a node without the software", OneIn: 20, draft =>
         {
             var node = draft.OneOf(draft.Nodes);
+            // The OCF exit codes for invalid arguments (2) and for software that is not installed (5).
             var code = draft.OneOf("2", "5");
             draft.Add("resources", $"id: picky, {Dummy}, avoid: {{{node}: INFINITY}}");
             draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {code}}}");

@@ -2,7 +2,9 @@ using Ocf.Groups;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Changes that clients retry by the rules of the client library.</summary>
+/// <summary>
+/// Declares the workload, invariant and coverage probes for changes that clients retry as the client library does.
+/// </summary>
 internal static class RetriesTestbed
 {
     public static WorkloadKind Changes { get; } = new("retried-changes");

@@ -52,9 +52,10 @@ internal sealed class ClaimedFaults(IServiceTruth truth)
     /// </summary>
     public IReadOnlyList<NodeSet> FindSurvivors()
     {
-        var isJudged = _lastWhole >= 0 && _losses.Count > 0 && truth.Exemptions.Commands.ChangedAt <= _lastWhole
-            && truth.Cluster.Properties.FencingEnabled && !truth.IsClusterInMaintenance;
-        if (!isJudged) return [];
+        var hasFaultsSinceReady = _lastWhole >= 0 && _losses.Count > 0;
+        if (!hasFaultsSinceReady) return [];
+        var hasCommandSinceReady = truth.Exemptions.Commands.ChangedAt > _lastWhole;
+        if (hasCommandSinceReady || !truth.Cluster.Properties.FencingEnabled || truth.IsClusterInMaintenance) return [];
         var nodes = truth.Nodes - truth.RemovedNodes;
         if (_losses is [{ Domain.Kind: FailureDomainKind.Network }])
             return [.. FindSides(nodes - truth.RemoteNodes).Where(HaveQuorum)];

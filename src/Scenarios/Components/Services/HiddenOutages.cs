@@ -67,13 +67,13 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
     private string? Judge(NodeId node, Resource resource, long since, long due)
     {
         // A frozen node reports no status, and a node that has just resumed also needs time to notice.
-        if (!(truth.SoundSince(node) <= due) || truth.FileOn(node).FindResource(resource.Id) < 0) return null;
-        return BrokenAgentExemption.ExcusesHealth(truth, _brokenAt[resource.Index], due)
-            || UnnoticedDeathExemption.ExcusesHealth(truth, resource)
-            ? null
-            : $"the health on {truth.Cluster.NameOf(node)} is OK, although {resource.Id} has "
-                + $"{(truth.ActiveOn(resource.Index).IsEmpty ? "run nowhere" : "had no primary")} for "
-                + $"{(truth.Now - since) / TimeSpan.TicksPerSecond} s";
+        var hasBeenRunningLongEnough = truth.SoundSince(node) <= due;
+        if (!hasBeenRunningLongEnough || truth.FileOn(node).FindResource(resource.Id) < 0) return null;
+        if (BrokenAgentExemption.ExcusesHealth(truth, _brokenAt[resource.Index], due)) return null;
+        if (UnnoticedDeathExemption.ExcusesHealth(truth, resource)) return null;
+        return $"the health on {truth.Cluster.NameOf(node)} is OK, although {resource.Id} has "
+            + $"{(truth.ActiveOn(resource.Index).IsEmpty ? "run nowhere" : "had no primary")} for "
+            + $"{(truth.Now - since) / TimeSpan.TicksPerSecond} s";
     }
 
     private bool IsDown(ResourceGroup group, Resource resource) =>
@@ -113,8 +113,9 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
         if (truth.Resource(resource.Index).IsDisturbed)
             time += watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + watch.Jitter
                 + watch.HeartbeatTimeout + resource.MonitorTimeout;
-        return time + truth.Configurations.SelectMany(each => each.ArbitratedTickets)
+        var longestTicketExpiry = truth.Configurations.SelectMany(each => each.ArbitratedTickets)
             .Where(each => TicketsOf(group).Contains(each.Id))
             .Select(each => each.Reservation + each.RenewalFreq).DefaultIfEmpty().Max();
+        return time + longestTicketExpiry;
     }
 }

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>S14: a copy of a database that is promoted has every write that a primary has acknowledged.</summary>
+/// <summary>Checks S14: a promoted copy of a database has every write that a primary has acknowledged.</summary>
 internal sealed class LostWrites(IServiceTruth truth) : IChecker
 {
     // The resources that have had a forced promotion.

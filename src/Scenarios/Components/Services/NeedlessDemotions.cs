@@ -87,13 +87,15 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     {
         var cluster = truth.Cluster;
         var node = begun.Node;
-        if (!(truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource].Nodes).Contains(node)) return false;
+        var primariesWithoutCause = truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource].Nodes;
+        if (!primariesWithoutCause.Contains(node)) return false;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[begun.Resource].Id)];
         // A group is a primary once its last member is promoted, and that member is demoted first.
         if (group.Members[^1].Index != begun.Resource) return false;
         // A member may die while the daemon is stopped. No action fails then, but the group is not healthy.
-        if (group.Members.Any(each => truth.Resource(each.Index) is { IsDisturbed: true } member
-            && !member.ActiveOn.Contains(node))) return false;
+        var hasDeadMember = group.Members.Any(each =>
+            truth.Resource(each.Index) is { IsDisturbed: true } member && !member.ActiveOn.Contains(node));
+        if (hasDeadMember) return false;
         var tied = TiedGroups.Of(group, cluster);
         return !_causes.Nodes.Unchecked.Contains(node) && !_causes.IsShunned(node) && !CannotBeFollowed(tied, node)
             && !tied.Exists(each => IsDrawnAway(each, node)) && !IsExcused(tied, node);
@@ -109,12 +111,22 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     /// primary's node, or is unmanaged on another node. The primary may then move to a node that becomes available
     /// (a-primary-moves-to-where-its-address-can-run).
     /// </summary>
-    private bool CannotBeFollowed(List<ResourceGroup> tied, NodeId node) =>
-        !(_causes.Nodes.Arrived - node).IsEmpty && tied.Skip(1).Any(follower =>
-            truth.Cluster.Colocations.Any(each => each.Score > 0 && follower.Has(each.Dependent))
-            && follower.Members.Any(member => !truth.ActiveOn(member.Index).Contains(node)
-                && (truth.IsBarred(member.Index, node)
-                    || (truth.IsLeftAlone(follower.Index, node) && !truth.ActiveOn(member.Index).IsEmpty))));
+    private bool CannotBeFollowed(List<ResourceGroup> tied, NodeId node)
+    {
+        var hasOtherNodeArrived = !(_causes.Nodes.Arrived - node).IsEmpty;
+        return hasOtherNodeArrived && tied.Skip(1).Any(follower =>
+            IsColocated(follower) && follower.Members.Any(member => IsKeptOffNode(follower, member)));
+
+        bool IsColocated(ResourceGroup follower) =>
+            truth.Cluster.Colocations.Any(each => each.Score > 0 && follower.Has(each.Dependent));
+
+        bool IsKeptOffNode(ResourceGroup follower, Resource member)
+        {
+            if (truth.ActiveOn(member.Index).Contains(node)) return false;
+            if (truth.IsBarred(member.Index, node)) return true;
+            return truth.IsLeftAlone(follower.Index, node) && !truth.ActiveOn(member.Index).IsEmpty;
+        }
+    }
 
     /// <summary>
     /// Returns whether the group has a cause to leave the node. A group that is tied to a primary takes the primary

@@ -35,6 +35,7 @@ internal static class RecoveryBound
         return detection + delays + new TimeSpan(levels.Max());
     }
 
+    /// <summary>The longest time until the monitors of a resource have reported it as failed.</summary>
     private static TimeSpan MonitorsOf(Resource resource) => Math.Max(1, resource.Watch.Failures)
         * resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
 
@@ -47,10 +48,12 @@ internal static class RecoveryBound
         var model = truth.Agents.Of(resource.Agent);
         AgentAction[] actions =
             [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
-        var defaultValue = new TimeSpan(2 * actions.Sum(action => model.Of(action).High.Ticks));
-        return truth.IsAgentBroken(resource.Index)
-            ? defaultValue + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout
-            + resource.StopTimeout
-            : defaultValue;
+        var normalTicks = actions.Sum(action => model.Of(action).High.Ticks);
+        var allowedTime = new TimeSpan(2 * normalTicks);
+        if (!truth.IsAgentBroken(resource.Index)) return allowedTime;
+
+        // The monitor, the stop, the start, and the stop after the failed start may each time out.
+        return allowedTime + resource.MonitorTimeout + resource.StopTimeout + resource.StartTimeout
+            + resource.StopTimeout;
     }
 }

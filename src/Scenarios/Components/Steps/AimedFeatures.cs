@@ -15,7 +15,8 @@ internal static class AimedFeatures
     private const int Calm = 100;
 
     /// <summary>
-    /// The faults to choose from. Each ends within six seconds, so that it is over before the swarm is.
+    /// The faults to choose from. <c>$node</c> is the node on which the transition occurred. Each fault ends within six
+    /// seconds, so that it is over before the swarm is.
     /// </summary>
     private static readonly string[] Faults =
     [

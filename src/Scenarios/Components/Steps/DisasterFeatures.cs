@@ -27,6 +27,7 @@ internal static class DisasterFeatures
         },
     ];
 
+    /// <summary>Creates a feature that decides how a run ends, and so excludes all other such features.</summary>
     public static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
         new(name, oneIn, add)
         {
@@ -156,6 +157,7 @@ internal static class DisasterFeatures
 
     public static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
 
+    /// <summary>Powers off a majority, and recovers the cluster on a survivor. The lost nodes return afterwards.</summary>
     private static void AddRecovery(Draft draft)
     {
         var survivor = draft.OneOf(draft.Members);

@@ -54,6 +54,11 @@ internal static class OutageFeatures
         draft.AddStep($"at: 15s, power-on: {node}");
     }
 
+
+    /// <summary>
+    /// Unplugs one node for a long time. Its disk, the other nodes' links or the power switches may fail meanwhile, and
+    /// the other nodes may restart just as it returns.
+    /// </summary>
     private static void AddOutage(Draft draft)
     {
         var node = DrawVictim(draft);

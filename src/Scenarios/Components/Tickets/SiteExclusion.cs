@@ -5,7 +5,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>S16: at most one site holds an arbitrated ticket, or runs what needs it.</summary>
+/// <summary>Checks S16: at most one site holds an arbitrated ticket, or runs the resources that need it.</summary>
 internal sealed class SiteExclusion(ITruth truth) : IChecker
 {
     private readonly TicketUses _uses = new(truth);
@@ -24,7 +24,10 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
             .FirstOrDefault();
     }
 
-    /// <summary>Reports two sites that use the ticket at once, unless all uses at one of them are covered, which means that an exemption excuses them. The home site is the scenario's own cluster, and the rivals are the other sites.</summary>
+    /// <summary>
+    /// Reports two sites that use the ticket at once, unless exemptions excuse all uses at one of them. The home site
+    /// is the scenario's own cluster, and the rivals are the other sites.
+    /// </summary>
     private string? Judge(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth sites)
     {
         var here = _uses.At(home, ticket);

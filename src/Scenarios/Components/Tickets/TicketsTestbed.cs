@@ -104,7 +104,7 @@ internal static class TicketsTestbed
             draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {host}, from: {member}}}");
     }
 
-    /// <summary>The times of the ticket change while it is in use, and another ticket may come and go.</summary>
+    /// <summary>Changes the ticket's lease times while it is in use, and may add and remove a second ticket.</summary>
     private static void AddChange(Draft draft)
     {
         var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();

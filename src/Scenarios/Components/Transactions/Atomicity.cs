@@ -23,13 +23,15 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
         var quorums = truth.Exemptions.Quorums;
         if (_givenUp != (quorums.IsSurvivorGivenUp, quorums.Revivals)) ledger.OnHistoryGivenUp();
         _givenUp = (quorums.IsSurvivorGivenUp, quorums.Revivals);
-        return ledger.Offence
-            ?? (SurvivorGivenUpExemption.Excuses(truth, ledger.LostOutcome is not null) ? null : ledger.LostOutcome);
+        if (ledger.Offence is { } violation) return violation;
+        return SurvivorGivenUpExemption.Excuses(truth, ledger.LostOutcome is not null) ? null : ledger.LostOutcome;
     }
 
-    public string? Missing() =>
-        truth.Transactions.InDoubt is { } doubt && !NoDeciderExemption.ExcusesDoubt(truth)
-        && !SurvivorGivenUpExemption.Excuses(truth, truth.Transactions.IsDomainGivenUp)
-            ? doubt
-            : null;
+    public string? Missing()
+    {
+        if (truth.Transactions.InDoubt is not { } doubt) return null;
+        var isExcused = NoDeciderExemption.ExcusesDoubt(truth)
+            || SurvivorGivenUpExemption.Excuses(truth, truth.Transactions.IsDomainGivenUp);
+        return isExcused ? null : doubt;
+    }
 }

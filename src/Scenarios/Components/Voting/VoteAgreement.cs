@@ -20,8 +20,11 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
 
     protected override Member? Begin(Message first) => first is JoinVoting join ? new Member(join) : null;
 
-    protected override string? Awaited(Member client) =>
-        client.Id == 0 ? "the answer to its join" : client.Open > 0 ? $"the result of proposal {client.Open}" : null;
+    protected override string? Awaited(Member client)
+    {
+        if (client.Id == 0) return "the answer to its join";
+        return client.Open > 0 ? $"the result of proposal {client.Open}" : null;
+    }
 
     protected override string? Judge(Member client, Message what)
     {
@@ -64,6 +67,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         return votes.Any(each => each.Vote == Vote.Continue) ? Vote.Continue : Vote.Approve;
     }
 
+    /// <summary>Checks that a changed list of voters adds only the voter that the group has admitted.</summary>
     private static string? Judge(Member client, VotersTold response)
     {
         var known = client.Voters;
@@ -74,6 +78,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
             : $"is told of voter {stranger}, which the group has not admitted";
     }
 
+    /// <summary>Checks a request to vote, and the votes of the previous phase that come with it.</summary>
     private string? Judge(Member client, VoteAsked asked)
     {
         var (number, phase, proposal, votes, _) = asked;
@@ -84,12 +89,14 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         return phase == 1 ? null : Judge(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
+    /// <summary>Checks the result of a proposal against the other clients' results, the quorum rule and the votes.</summary>
     private string? Judge(Member client, VoteDecided decided)
     {
         var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
         if (!Agrees(_results, (client.Group, number), (decided, client.Last)))
             return $"is told another result of proposal {number} than others are, or after another one";
-        if (state != (isApproved ? proposal.State ?? client.State : client.State))
+        var expectedState = isApproved ? proposal.State ?? client.State : client.State;
+        if (state != expectedState)
             return $"is told the state value '{state}', which proposal {number} has not made";
         if (client.Open > 0 && votes.All(each => each.Voter.Id != client.Id))
             return $"was asked about proposal {client.Open}, and is not counted";
@@ -118,6 +125,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
             ? node.Votes
             : -node.Votes) > 0;
 
+    /// <summary>Checks that each counted vote was cast or is the default, and that they add up to the outcome.</summary>
     private string? Judge(
         Member client, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
     {

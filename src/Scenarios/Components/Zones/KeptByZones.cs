@@ -16,11 +16,23 @@ internal sealed class KeptByZones(IExactTruth truth, NeedlessStops stops)
     {
         var groups = truth.Cluster.Groups;
         for (var i = 0; i < groups.Count; i++)
-            foreach (var node in groups[i].IsScoped ? truth.Cluster.MemberNodes : NodeSet.Empty)
-                if (truth.Quorate(node)) _quorateIn[node.Index] = truth.LifeOf(node);
-                else if (truth.Resource(groups[i].Members[^1].Index).Stopping.Contains(node)
-                    && !MayStop(groups[i], node))
-                    return $"{truth.Cluster.NameOf(node)} stops {groups[i].Id}, although it has its zone's quorum";
+        {
+            var group = groups[i];
+            if (!group.IsScoped) continue;
+            foreach (var node in truth.Cluster.MemberNodes)
+            {
+                if (truth.Quorate(node))
+                {
+                    _quorateIn[node.Index] = truth.LifeOf(node);
+                    continue;
+                }
+
+                var isStopping = truth.Resource(group.Members[^1].Index).Stopping.Contains(node);
+                if (isStopping && !MayStop(group, node))
+                    return $"{truth.Cluster.NameOf(node)} stops {group.Id}, although it has its zone's quorum";
+            }
+        }
+
         return null;
     }
 

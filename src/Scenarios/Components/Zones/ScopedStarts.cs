@@ -29,8 +29,10 @@ internal sealed class ScopedStarts(IServiceTruth truth)
             if (index < 0) continue;
             // Use the view in which the action was ordered, because a slow disk may delay it until the sender has
             // another view.
-            if (file.Groups[index] is { IsScoped: true } group && _members.TryGetValue(order.View, out var members)
-                && !ZoneVotes.Admitted(group, members | truth.RemoteNodes, isQuorate: true, file).Contains(node))
+            if (file.Groups[index] is not { IsScoped: true } group) continue;
+            if (!_members.TryGetValue(order.View, out var members)) continue;
+            var admitted = ZoneVotes.Admitted(group, members | truth.RemoteNodes, isQuorate: true, file);
+            if (!admitted.Contains(node))
                 return $"{truth.Cluster.NameOf(node)} activates {id} outside the zone {group.QuorumScope}, or without "
                     + "its quorum";
         }
