@@ -16,7 +16,9 @@ internal sealed class DryRunReport
     /// <summary>Why the same command without <c>--dry-run</c> would fail.</summary>
     public List<string> Refusals { get; } = [];
 
-    /// <param name="text">What the dry run has printed for people.</param>
+    /// <summary>Writes the report as one JSON object.</summary>
+    /// <param name="stream">Receives the JSON.</param>
+    /// <param name="text">The human-readable output of the dry run.</param>
     public void Write(Stream stream, string text)
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Options);

@@ -14,7 +14,7 @@ internal static class ExitCode
     /// <summary>A claim failed.</summary>
     public const int ClaimFailed = 1;
 
-    /// <summary>A run did not get far enough to tell.</summary>
+    /// <summary>A run did not get far enough to show whether its claims hold.</summary>
     public const int Undecided = 2;
 
     /// <summary>The same scenario and seed gave two different runs.</summary>

@@ -3,15 +3,20 @@ using Ocf.Configuration;
 
 namespace Ocf.Cli;
 
-/// <summary>What the program <c>ocf-testbed</c> adds to the commands of <c>ocf</c>.</summary>
+/// <summary>
+/// Supplies the simulation commands and scenario support that the program <c>ocf-testbed</c> adds to <c>ocf</c>.
+/// </summary>
 internal interface ITestbed
 {
-    /// <param name="path">The words after <c>ocf</c>, such as <c>group bench</c>.</param>
+    /// <summary>Creates the command that <paramref name="path"/> names, such as <c>group bench</c>.</summary>
     Command CreateCommand(string path, Terminal terminal);
 
-    /// <summary>Shows the diagnostics of a scenario, and returns its size in words; null if it has errors.</summary>
+    /// <summary>
+    /// Prints the diagnostics of a scenario file. Returns a phrase that describes the scenario's size, or null if it
+    /// has errors.
+    /// </summary>
     string? CheckScenario(byte[] bytes, string path, Terminal terminal);
 
-    /// <summary>The cluster of a scenario; null if the scenario has errors.</summary>
+    /// <summary>Reads the cluster configuration from a scenario file. Returns null if the file has errors.</summary>
     ClusterConfiguration? ClusterOf(byte[] bytes, string path);
 }

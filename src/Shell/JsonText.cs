@@ -13,6 +13,6 @@ internal static class JsonText
 
     public static JsonWriterOptions OneLine { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>A length of time as a plain number of seconds, to the last tick.</summary>
+    /// <summary>Converts a duration to a number of seconds, without losing precision.</summary>
     public static decimal Seconds(TimeSpan span) => span.Ticks / (decimal)TimeSpan.TicksPerSecond;
 }

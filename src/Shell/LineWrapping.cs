@@ -15,7 +15,7 @@ internal static partial class LineWrapping
         text.Split('\n').SelectMany(line => WrapLine(line, columns));
 
     /// <summary>
-    /// Counts the rows of a screen that the text fills, also where the terminal must break a long word.
+    /// Counts the screen rows that the wrapped text fills, including the extra rows of lines that are still too long.
     /// </summary>
     public static int Height(string text, int columns) =>
         Wrap(text, columns).Sum(line => Math.Max(1, (WidthOf(line) + columns - 1) / columns));
@@ -25,7 +25,7 @@ internal static partial class LineWrapping
         if (WidthOf(line) <= columns || Verbatim().IsMatch(line)) return [line];
         var lead = Lead().Match(line);
         var start = WidthOf(lead.Value);
-        // The last column of a wide table has no room for words.
+        // Leave the line whole if its prefix leaves little room for words, as in the last column of a wide table.
         if (start > columns / 2) return [line];
         var indent = new string(' ', lead.Groups["aligned"].Success ? start : start + Hang);
         var lines = new List<string>();
@@ -49,22 +49,26 @@ internal static partial class LineWrapping
         return [.. lines, current];
     }
 
+    /// <summary>Returns the number of visible characters, which excludes colour escape sequences.</summary>
     private static int WidthOf(string text) => text.Contains('\e') ? Colour().Replace(text, "").Length : text.Length;
 
     /// <summary>
-    /// A line with tabs, a quoted line of a file or the marker below it, a command, or a shell comment.
+    /// Matches lines that are never wrapped: one with tabs, a quoted line of a file or the marker below it, a command,
+    /// or a shell comment.
     /// </summary>
     [GeneratedRegex(@"\t|^ +\d* \| |^ *(?:sudo|ocf|pcs|crm|systemctl|#) ")]
     private static partial Regex Verbatim();
 
     /// <summary>
-    /// What precedes the words: all columns of a table but its last, a bullet or number, or an indent.
+    /// Matches the prefix before a line's words: all columns of a table but the last, a bullet or number, or an indent.
+    /// The group <c>aligned</c> is set for the first two, whose continuation lines start right below the words.
     /// </summary>
     [GeneratedRegex(@"^(?:(?<aligned>.*\S {2,}| *(?:[*-]|\d+\.) )| *)")]
     private static partial Regex Lead();
 
     /// <summary>
-    /// A command in quotes, a command that follows a colon and ends its clause, or else a single word.
+    /// Matches text that must stay on one line: a command in quotes, a command that follows a colon and ends its
+    /// clause, or else a single word.
     /// </summary>
     [GeneratedRegex(@"\(?'(?:ocf|pcs|crm|systemctl) [^']*'\S*|(?<=: )(?:ocf|systemctl) [^;]*;?|[^ ]+")]
     private static partial Regex Word();

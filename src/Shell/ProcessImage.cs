@@ -5,7 +5,9 @@ namespace Ocf.Cli;
 /// <summary>Replaces this process by another program, so that signals, streams and exit code need no relay.</summary>
 internal static partial class ProcessImage
 {
-    /// <summary>The command that starts this program.</summary>
+    /// <summary>
+    /// The command that starts this program: its own executable, or <c>dotnet</c> followed by its assembly.
+    /// </summary>
     public static string[] Program => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
         ? [path]
         : [Environment.ProcessPath ?? "dotnet", Environment.GetCommandLineArgs()[0]];
@@ -23,7 +25,8 @@ internal static partial class ProcessImage
     public static int Replace(string[] command, Terminal terminal)
     {
         RemoveDiagnosticSocket();
-        // The generated marshaller for an array of strings can overflow in checked code.
+        // Build the NULL-terminated argv by hand, because the generated marshaller for an array of strings can overflow
+        // in checked code.
         _ = Exec(command[0], [.. command.Select(Marshal.StringToCoTaskMemUTF8), 0]);
         terminal.Error.WriteLine($"ocf: cannot run {command[0]}: {Marshal.GetLastPInvokeErrorMessage()}");
         return ExitCode.Unavailable;
@@ -42,7 +45,7 @@ internal static partial class ProcessImage
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            // Only profilers use it, so the command runs all the same.
+            // Only profilers use the socket, so the command can run even if it remains.
         }
     }
 

@@ -6,6 +6,9 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class Terminal(TextWriter output, TextWriter error)
 {
+    // ANSI codes for text attributes.
+    private const int GreenCode = 32, RedCode = 31, DimCode = 2;
+
     public TextWriter Output { get; set; } = output;
 
     public TextWriter Error { get; private set; } = error;
@@ -16,6 +19,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>Whether <see cref="Output"/> is an interactive terminal.</summary>
     public bool OutputIsLive { get; init; }
 
+    /// <summary>Whether <see cref="Error"/> is an interactive terminal.</summary>
     public bool ErrorIsLive { get; init; }
 
     /// <summary>Returns the width of the screen. It is called only for a stream that is a terminal.</summary>
@@ -36,17 +40,17 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// </summary>
     public bool UseColor { get; set; }
 
-    /// <summary>Null in the program <c>ocf</c>.</summary>
+    /// <summary>The extra commands of <c>ocf-testbed</c>; null in the program <c>ocf</c>.</summary>
     public ITestbed? Testbed { get; init; }
 
     /// <summary>The command line that the user typed, in the form for the audit trail.</summary>
     public string Command { get; set; } = "";
 
-    public string Good(string text) => Paint(text, code: 32);
+    public string Good(string text) => Paint(text, GreenCode);
 
-    public string Bad(string text) => Paint(text, code: 31);
+    public string Bad(string text) => Paint(text, RedCode);
 
-    public string Dim(string text) => Paint(text, code: 2);
+    public string Dim(string text) => Paint(text, DimCode);
 
     /// <summary>
     /// Turns on word wrapping for the streams that are terminals. Lines written to a pipe stay whole.
@@ -58,7 +62,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         if (OutputIsLive && isOutputProse && Output is not WrappingWriter) Output = new WrappingWriter(Output, Columns);
     }
 
-    /// <summary>Writes UTF-8 text that a writer of JSON or XML makes.</summary>
+    /// <summary>Prints the UTF-8 text that a callback writes to a stream, such as JSON or XML, unwrapped.</summary>
     public void WriteBytes(Action<Stream> write)
     {
         using var stream = new MemoryStream();
@@ -66,6 +70,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         Output.WriteUnwrapped(System.Text.Encoding.UTF8.GetString(stream.ToArray()));
     }
 
+    /// <summary>Creates a terminal for this process's own standard streams.</summary>
     public static Terminal OfProcess(ITestbed? testbed = null)
     {
         var capable = Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb");

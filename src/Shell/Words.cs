@@ -2,15 +2,16 @@ using System.Globalization;
 
 namespace Ocf.Cli;
 
-/// <summary>Formats numbers and times for people.</summary>
+/// <summary>Formats numbers, durations and times for the human-readable output of commands.</summary>
 internal static class Words
 {
+    /// <summary>Formats a count with its noun: <c>1 node</c>, <c>3 nodes</c>.</summary>
     public static string Count(long number, string thing) =>
         $"{Number(number)} {thing}{(number == 1 ? "" : "s")}";
 
     public static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
-    /// <summary>A length of time with three figures or so: <c>1.84 s</c>, <c>4 min 10 s</c>.</summary>
+    /// <summary>Formats a duration with about three significant figures: <c>1.84 s</c>, <c>4 min 10 s</c>.</summary>
     public static string Span(TimeSpan span)
     {
         if (span < TimeSpan.FromSeconds(1)) return Figures(span.TotalMilliseconds, "ms");
@@ -24,11 +25,11 @@ internal static class Words
     public static string Exact(TimeSpan span) =>
         (span.Ticks / (decimal)TimeSpan.TicksPerSecond).ToString("0.######", CultureInfo.InvariantCulture) + " s";
 
-    /// <summary>A moment of a run: seconds since its start.</summary>
+    /// <summary>Formats a time within a run as seconds since its start, truncated to milliseconds.</summary>
     public static string Moment(TimeSpan at) =>
         (at.Ticks / TimeSpan.TicksPerMillisecond / 1000m).ToString("F3", CultureInfo.InvariantCulture) + " s";
 
-    /// <summary>Seconds since 1970, as <c>crm_mon</c> writes a time; in UTC.</summary>
+    /// <summary>Formats a Unix time in UTC, in the format that <c>crm_mon</c> uses.</summary>
     public static string TimeOf(long seconds) =>
         DateTimeOffset.FromUnixTimeSeconds(seconds).ToString("ddd MMM d HH:mm:ss yyyy", CultureInfo.InvariantCulture);
 

@@ -17,7 +17,9 @@ public static class CoyoteEngine
     /// </summary>
     private const uint MaxSteps = 1_000_000_000;
 
-    /// <param name="schedules">How often the test runs.</param>
+    /// <summary>Runs the test repeatedly, and afterwards rethrows the first exception that it threw.</summary>
+    /// <param name="seed">Fixes Coyote's random choices.</param>
+    /// <param name="schedules">How many times the test runs.</param>
     /// <param name="test">The test. It receives a function that, given n, chooses a number from 0 to n - 1.</param>
     public static void Run(uint seed, uint schedules, Action<Func<int, int>> test)
     {

@@ -3,21 +3,24 @@ namespace Ocf.Sim.Coyote;
 /// <summary>The strategy by which Coyote picks the next operation.</summary>
 public enum CoyoteScheduler
 {
-    /// <summary>The next four in turn, with Coyote's own bounds.</summary>
+    /// <summary>Rotates through the four strategies that follow, with Coyote's default bounds.</summary>
     Portfolio,
 
-    /// <summary>Any operation that is enabled.</summary>
+    /// <summary>Picks any enabled operation at random.</summary>
     Random,
 
-    /// <summary>The running operation goes on, except with a chance of one in two to the power of the depth.</summary>
+    /// <summary>Keeps the running operation, and switches with probability 1 / 2^depth.</summary>
     Probabilistic,
 
-    /// <summary>PCT: operations have random priorities, which change at up to depth points of a run.</summary>
+    /// <summary>
+    /// Probabilistic concurrency testing (PCT): operations have random priorities, which change at most
+    /// <see cref="CoyoteSearch.Depth"/> times in a run.
+    /// </summary>
     Prioritization,
 
-    /// <summary>Round robin, except at up to depth points of a run.</summary>
+    /// <summary>Schedules round robin, and deviates at most <see cref="CoyoteSearch.Depth"/> times in a run.</summary>
     DelayBounding,
 
-    /// <summary>Every schedule, depth first.</summary>
+    /// <summary>Tries every schedule, depth first.</summary>
     DepthFirst,
 }

@@ -7,7 +7,9 @@ namespace Ocf.Sim.Coyote;
 /// inputs that race at a node, and makes all choices of a <c>fault-budget</c>. The seed decides everything else, such
 /// as packet delays, identically in each iteration. The engine stops at the first run that fails.
 /// </summary>
-/// <param name="slot">Inputs that reach a node within this time race. See <see cref="Reordering"/>.</param>
+/// <param name="slot">
+/// Inputs that reach a node within the same slot of this length race with each other. See <see cref="Reordering"/>.
+/// </param>
 public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
 {
     private const int DefaultIterations = 100;
@@ -28,7 +30,7 @@ public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
         init => field = value > 0 ? value : throw new ArgumentOutOfRangeException(nameof(Depth));
     } = 3;
 
-    /// <summary>Inputs race from this virtual time on. Before it they come in the usual order.</summary>
+    /// <summary>The virtual time at which inputs begin to race. Earlier ones arrive in their normal order.</summary>
     public TimeSpan From { get; init; }
 
     /// <summary>
@@ -41,23 +43,30 @@ public sealed class CoyoteSearch(TimeSpan slot) : ISearchStrategy
     /// </summary>
     internal bool BeginsAtFirstFault { get; init; }
 
-    public bool Explore(ulong seed, Func<IChoices, Reordering?, RunResult> run) =>
-        new Exploration(this, seed, operations =>
+    public bool Explore(ulong seed, Func<IChoices, Reordering?, RunResult> run)
+    {
+        return new Exploration(this, seed, RunIteration).Run();
+
+        Failure? RunIteration(Operations operations)
         {
             var window = new RaceWindow(BeginsAtFirstFault ? null : From, Span);
             var order = new RacingOrder(operations, window);
-            return Failure.FirstOf(run(
-                new ScheduledChoices(new SeededChoices(seed), operations, window),
-                new Reordering(slot, () => order) { Window = window }));
-        }).Run();
+            var choices = new ScheduledChoices(new SeededChoices(seed), operations, window);
+            var reordering = new Reordering(slot, () => order) { Window = window };
+            return Failure.FirstOf(run(choices, reordering));
+        }
+    }
 
     /// <summary>Runs a test once for each sequence of its choices, depth first. The test judges its own runs.</summary>
     /// <param name="test">The test. It receives a function that, given n, chooses a number from 0 to n - 1.</param>
-    /// <returns>True if no sequence is left.</returns>
+    /// <returns>True if every sequence has been tried.</returns>
     internal static bool Exhaust(Action<Func<int, int>> test)
     {
-        var search = new CoyoteSearch(
-            slot: default) { Scheduler = CoyoteScheduler.DepthFirst, Iterations = int.MaxValue };
+        var search = new CoyoteSearch(slot: default)
+        {
+            Scheduler = CoyoteScheduler.DepthFirst,
+            Iterations = int.MaxValue,
+        };
         return new Exploration(search, seed: 0, operations =>
         {
             test(operations.Pick);

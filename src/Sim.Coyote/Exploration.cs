@@ -27,7 +27,7 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
     private bool _hasFailed;
     private ExceptionDispatchInfo? _fault;
 
-    /// <returns>True if no schedule is left, and none has failed.</returns>
+    /// <returns>True if every schedule has been tried, and none has failed.</returns>
     public bool Run()
     {
         using var engine = TestingEngine.Create(Configure(), (Action)Iterate);
@@ -40,7 +40,9 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
         engine.Run();
         _fault?.Throw();
         var bug = engine.TestReport.BugReports.FirstOrDefault();
-        if (_begun != _ended || (Monitors.AreAvailable && _hasFailed != bug is not null))
+        var hasCoyoteFoundBug = bug is not null;
+        var doVerdictsDiffer = Monitors.AreAvailable && _hasFailed != hasCoyoteFoundBug;
+        if (_begun != _ended || doVerdictsDiffer)
             throw new InvalidOperationException(
                 $"Coyote and the checkers disagree about run {_begun} of seed {seed}: {bug ?? "no monitor fails"}");
         return !_isStopped && !_hasFailed;
@@ -51,7 +53,8 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
         // A depth-first search detects that it is complete at the first scheduling point of an extra iteration, which
         // it aborts.
         SchedulingPoint.Interleave();
-        if (_isStopped = _begun == search.Iterations) return;
+        _isStopped = _begun == search.Iterations;
+        if (_isStopped) return;
         _begun++;
         Monitors.Begin();
         Failure? failure;
@@ -61,7 +64,8 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
         }
         catch (Exception fault) when (fault is not ThreadInterruptedException)
         {
-            // This exception is the caller's, such as a cancellation. Coyote would report it as a bug in the cluster.
+            // Keep the caller's own exception, such as a cancellation, for later. Coyote would report it as a bug in
+            // the cluster.
             _fault = ExceptionDispatchInfo.Capture(fault);
             _isStopped = true;
             return;
@@ -69,6 +73,7 @@ internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operatio
 
         _ended++;
         _hasFailed = failure is not null;
+        // A failing monitor stops the engine. Without monitors, this class must stop it.
         _isStopped = _hasFailed && !Monitors.AreAvailable;
         Monitors.End(failure);
     }

@@ -24,6 +24,9 @@ internal static class Monitors
         Specification.RegisterMonitor<Liveness>();
     }
 
+    /// <summary>
+    /// Passes the verdict of a run to the monitors. A liveness failure sends no event, which leaves its monitor hot.
+    /// </summary>
     /// <param name="failure">The first failure of the run; null if it passed.</param>
     public static void End(Failure? failure)
     {

@@ -7,8 +7,8 @@ namespace Ocf.Sim.Coyote;
 /// <summary>
 /// Represents the simulator's sources of nondeterminism as Coyote's controlled operations, for one iteration. The root
 /// operation runs the world and calls these methods. Each lane (a link, or a node's timers, disk or replies) is an
-/// operation, and so is the next move of a fault budget. Operations persist across scheduling points, so a priority or
-/// a delay that Coyote assigns to one has a lasting effect.
+/// operation. So is the next move of a fault budget, such as a fault to inject. Operations persist across scheduling
+/// points, so a priority or a delay that Coyote assigns to one has a lasting effect.
 /// </summary>
 /// <remarks>
 /// Coyote keeps an operation enabled once its wait condition has been true. Each method therefore returns only when all
@@ -20,9 +20,12 @@ namespace Ocf.Sim.Coyote;
 /// </param>
 internal sealed class Operations(bool isExhaustive)
 {
-    private readonly Dictionary<int, Queue<long>> _lanes = []; // Looked up, never enumerated.
+    // The ids of each lane's waiting inputs. Never enumerated, so the dictionary's order cannot affect a run.
+    private readonly Dictionary<int, Queue<long>> _lanes = [];
     private readonly Queue<long> _delivered = new();
     private Move? _move;
+
+    // The number of operations that have been created, but have not begun to run.
     private int _starting;
 
     /// <summary>Enables the lanes of these inputs. Each lane delivers its own inputs in order.</summary>
@@ -43,9 +46,11 @@ internal sealed class Operations(bool isExhaustive)
     /// </summary>
     public bool MoveComesFirst()
     {
-        var move = _move ??= StartMove();
+        _move ??= StartMove();
+        var move = _move;
         move.IsEnabled = true;
         SchedulingPoint.Interleave();
+        // The move clears its flag when it runs.
         var isFirst = !move.IsEnabled;
         Operation.PauseUntil(() => !move.IsEnabled);
         return isFirst;
@@ -59,6 +64,7 @@ internal sealed class Operations(bool isExhaustive)
         if (isExhaustive) return Bisect(count);
         var picked = Generator.Create().NextInteger(count);
         if (_move is not { } move) return picked;
+        // End the current move's operation, and wait until it has run for the last time.
         _move = null;
         move.IsOver = true;
         move.IsEnabled = true;
@@ -74,14 +80,19 @@ internal sealed class Operations(bool isExhaustive)
         var low = 0;
         var high = count;
         while (high - low > 1)
-            if (MoveComesFirst()) low = (low + high) / 2;
-            else high = (low + high) / 2;
+        {
+            var middle = (low + high) / 2;
+            if (MoveComesFirst()) low = middle;
+            else high = middle;
+        }
+
         return low;
     }
 
     private void StartLane(int lane)
     {
-        var waiting = _lanes[lane] = new Queue<long>();
+        var waiting = new Queue<long>();
+        _lanes[lane] = waiting;
         Start(() =>
         {
             // Coyote interrupts this loop at the end of the iteration.
@@ -125,6 +136,7 @@ internal sealed class Operations(bool isExhaustive)
         Operation.PauseUntil(() => _starting == 0);
     }
 
+    /// <summary>The flags by which the root operation controls the operation of the fault budget's next move.</summary>
     private sealed class Move
     {
         public bool IsEnabled { get; set; }

@@ -13,7 +13,8 @@ internal sealed class RacingOrder(Operations operations, RaceWindow window) : ID
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
-        if (_scheduled.Count == 0 && window.HasBegun(now) && !window.IsOver(now) && IsRace(due))
+        var mayStartRace = _scheduled.Count == 0 && window.HasBegun(now) && !window.IsOver(now);
+        if (mayStartRace && IsRace(due))
         {
             window.OnRace(now);
             _scheduled = operations.Race([.. due.TakeWhile(input => input.Node == due[0].Node)]);
@@ -27,6 +28,7 @@ internal sealed class RacingOrder(Operations operations, RaceWindow window) : ID
         return 0;
     }
 
+    /// <summary>Whether the first node's inputs come from several lanes, and at least one is not routine.</summary>
     private static bool IsRace(IReadOnlyList<DueInput> due)
     {
         var hasRival = false;

@@ -8,6 +8,7 @@ namespace Ocf.Sim.Coyote;
 /// </summary>
 internal sealed class ScheduledChoices(IChoices seeded, Operations operations, RaceWindow window) : IChoices
 {
+    // The streams that decide whether the budget makes a move now, and those that decide which move it makes.
     private readonly List<int> _moments = [];
     private readonly List<int> _moves = [];
 
@@ -23,6 +24,9 @@ internal sealed class ScheduledChoices(IChoices seeded, Operations operations, R
     {
         if (!_moments.Contains(stream) && !_moves.Contains(stream)) return seeded.Choose(stream, count);
         window.OnChoice();
-        return _moves.Contains(stream) ? operations.Pick((int)count) : operations.MoveComesFirst() ? count - 1 : 0;
+        if (_moves.Contains(stream)) return operations.Pick((int)count);
+
+        // In a moment stream, the highest choice means that a move follows.
+        return operations.MoveComesFirst() ? count - 1 : 0;
     }
 }

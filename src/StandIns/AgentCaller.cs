@@ -12,5 +12,6 @@ internal sealed class AgentCaller(Func<string, string?> variable)
 
     public string? Action => Meta("name");
 
+    /// <summary>Returns a meta attribute of the agent's action, or null if it is not set.</summary>
     public string? Meta(string name) => variable($"OCF_RESKEY_CRM_meta_{name.Replace('-', '_')}");
 }

@@ -12,13 +12,13 @@ internal sealed record SourceCall(string Program, IReadOnlyList<string> Words)
 {
     public string Tool => Path.GetFileName(Program);
 
-    /// <summary>The tool or option that has no stand-in; null if all have one.</summary>
+    /// <summary>Returns the tool or option in this call that has no stand-in, or null if all have one.</summary>
     public string? Unsupported()
     {
         try
         {
             var call = new ToolCall(Tool, Words);
-            // A variable may hold further options.
+            // Judge the combination of options only if there is no operand, which may be a variable with more options.
             return call.Operands.Count == 0 ? call.UnsupportedForm : null;
         }
         catch (UnsupportedCall unsupported)
@@ -34,26 +34,24 @@ internal sealed record SourceCall(string Program, IReadOnlyList<string> Words)
 /// </summary>
 internal static partial class AgentSource
 {
+    /// <summary>The placeholder, an ellipsis, for text that is known only at run time.</summary>
     public const string Unknown = "\u2026";
 
     private const int MaxBytes = 1 << 20;
 
     public static IReadOnlyList<SourceCall> CallsIn(string path)
     {
+        // Append the shell libraries that the agent includes.
         var text = Read(path);
         var libraries = Path.Combine(AgentHost.StandardRoot, "lib", "heartbeat");
         text += string.Concat(Library().Matches(text).Select(each => Read($"{libraries}/{each.Groups[1]}")));
-        text = Continuation().Replace(Prose().Replace(text, ""), " ")
-            .Replace("ocf_promotion_score ", "crm_attribute -p ").Replace("crm_mon_no_validation", "crm_mon");
-        var aliases = new Dictionary<string, string>();
-        text = Alias().Replace(text, match =>
-        {
-            var command = match.Groups["command"].Value;
-            if (!AgentCommands.Names.Contains(Path.GetFileName(command.Split(' ', '"')[0]))) return match.Value;
-            aliases[match.Groups["name"].Value] = command;
-            return "";
-        });
-        text = Name().Replace(text, match => aliases.GetValueOrDefault(match.Value.Trim('$', '{', '}'), match.Value));
+
+        text = Prose().Replace(text, "");
+        text = Continuation().Replace(text, " ");
+
+        // Replace two wrapper functions of the agents' shell library by the tools that they run.
+        text = text.Replace("ocf_promotion_score ", "crm_attribute -p ").Replace("crm_mon_no_validation", "crm_mon");
+        text = ExpandAliases(text);
         return
         [
             .. from match in Call().Matches(text)
@@ -63,30 +61,55 @@ internal static partial class AgentSource
         ];
     }
 
-    /// <summary>Returns the text of a script, or an empty string for a compiled agent.</summary>
-    private static string Read(string path) =>
-        new FileInfo(path) is { Exists: true, Length: <= MaxBytes } && File.ReadAllText(path) is var text
-        && !text.Contains('\0')
-            ? text
-            : "";
+    /// <summary>
+    /// Removes the definitions of variables and functions that stand for a tool, and replaces each use by the command.
+    /// </summary>
+    private static string ExpandAliases(string text)
+    {
+        var aliases = new Dictionary<string, string>();
+        text = Alias().Replace(text, match =>
+        {
+            var command = match.Groups["command"].Value;
+            var program = Path.GetFileName(command.Split(' ', '"')[0]);
+            if (!AgentCommands.Names.Contains(program)) return match.Value;
+            aliases[match.Groups["name"].Value] = command;
+            return "";
+        });
+        return Name().Replace(text, match => aliases.GetValueOrDefault(match.Value.Trim('$', '{', '}'), match.Value));
+    }
 
+    /// <summary>Returns the text of a script, or an empty string if the file is missing, too large or binary.</summary>
+    private static string Read(string path)
+    {
+        if (new FileInfo(path) is not { Exists: true, Length: <= MaxBytes }) return "";
+        var text = File.ReadAllText(path);
+        return text.Contains('\0') ? "" : text;
+    }
+
+    /// <summary>Splits the text after a tool's name into its arguments, without their quotes.</summary>
     private static string[] WordsOf(string rest)
     {
+        // Repeat, because expansions can be nested, and each pass replaces only the innermost.
         while (Expansion().IsMatch(rest)) rest = Expansion().Replace(rest, Unknown);
         rest = rest.Replace("\\\"", "'");
         return [.. Word().Matches(rest).Select(word => Quoted().Replace(word.Groups[1].Value, "$2"))];
     }
 
+    /// <summary>Matches a line that includes a shell library, and captures its file name.</summary>
     [GeneratedRegex(@"^\s*\. \S*/([\w-]+\.sh)\b", RegexOptions.Multiline)]
     private static partial Regex Library();
 
+    /// <summary>Matches text that is not code: comment lines, descriptions in metadata, and Perl's POD.</summary>
     [GeneratedRegex(@"^[ \t]*#.*|<(long|short)desc(?s:.*?)</\1desc>|^=[a-z](?s:.*?)^=cut", RegexOptions.Multiline)]
     private static partial Regex Prose();
 
+    /// <summary>Matches a line break inside a command: one after a backslash or a comma.</summary>
     [GeneratedRegex(@"\\+\n|,\n")]
     private static partial Regex Continuation();
 
-    /// <summary>A variable that holds a command, or a short function that passes its arguments on to one.</summary>
+    /// <summary>
+    /// Matches a variable that holds a command, or a short function that passes its arguments on to a command.
+    /// </summary>
     [GeneratedRegex(
         """
         \b(?<name>[A-Z_]+)\ *=\ *"?(?<command>[\w/${}]+(\ .*?)?)"?;?$
@@ -95,9 +118,14 @@ internal static partial class AgentSource
         RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Alias();
 
+    /// <summary>Matches a possible use of an alias: <c>${NAME}</c>, <c>$NAME</c> or a bare word.</summary>
     [GeneratedRegex(@"\$\{\w+\}|\$?\w+")]
     private static partial Regex Name();
 
+    /// <summary>
+    /// Matches a tool's name, with or without its absolute path, if an option or a variable follows. The group
+    /// <c>rest</c> is the remainder of the line.
+    /// </summary>
     [GeneratedRegex(
         """
         (?<program>((?<![\w}"])/[a-z/]+/)?(?<![\w$-])(crm\w+|cibadmin|attrd_updater|stonith_admin))
@@ -106,12 +134,18 @@ internal static partial class AgentSource
         RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Call();
 
+    /// <summary>Matches what is computed at run time: <c>$(…)</c>, <c>(…)</c>, <c>${…}</c> or a variable.</summary>
     [GeneratedRegex(@"\$?\([^()]*\)|\$\{[^{}]*\}|\$(\w+|[@*])")]
     private static partial Regex Expansion();
 
+    /// <summary>
+    /// Matches the next argument, directly after the previous one. Matching ends at a redirection, a comment or the end
+    /// of the command.
+    /// </summary>
     [GeneratedRegex("""\G"?[ \t,]+(?!\d>|#)((?:"[^" ][^"]*"|""|'[^']*'|[^\s,"'`|;&<>)}])+)""")]
     private static partial Regex Word();
 
+    /// <summary>Matches a quoted string. Group 2 is its content.</summary>
     [GeneratedRegex("""(["'])(.*?)\1""")]
     private static partial Regex Quoted();
 }

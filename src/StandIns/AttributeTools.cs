@@ -5,7 +5,10 @@ using Ocf.Resources;
 
 namespace Ocf.StandIns;
 
-/// <summary>The stand-ins for <c>crm_attribute</c>, <c>crm_master</c> and <c>attrd_updater</c>.</summary>
+/// <summary>
+/// Implements the stand-ins for Pacemaker's <c>crm_attribute</c>, <c>crm_master</c> and <c>attrd_updater</c>, with
+/// which resource agents read and write node attributes, promotion scores and cluster options.
+/// </summary>
 internal sealed class AttributeTools(
     ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken limit)
 {
@@ -36,19 +39,24 @@ internal sealed class AttributeTools(
             "h" or "hr" => 3_600_000,
             _ => 0,
         };
-        return unit > 0 && int.TryParse(text[..digits], out var count)
-            && count * unit <= SetAttribute.MaxDelay.TotalMilliseconds
-            ? TimeSpan.FromMilliseconds(count * unit)
-            : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no time of at most an hour, such as 5s");
+        if (unit > 0 && int.TryParse(text[..digits], out var count))
+        {
+            var milliseconds = count * unit;
+            if (milliseconds <= SetAttribute.MaxDelay.TotalMilliseconds) return TimeSpan.FromMilliseconds(milliseconds);
+        }
+
+        throw new CommandFailure(ExitCode.Usage, $"'{text}' is no time of at most an hour, such as 5s");
     }
 
     public async Task RunCrmAttributeAsync()
     {
         var key = IsPromotion ? PromotionName() : call.Require("name");
         var scope = Scope();
-        // A transient write depends on no other attribute, so it need not wait for the node to catch up.
+        // A transient write depends on no other attribute. It reads only the nodes (the empty name), and so need not
+        // wait for the node to catch up.
         var isBlind = IsWrite && scope == AttributeName.Transient;
         var view = await store.ReadAttributesAsync(isBlind ? "" : key);
+        // Below this protocol level, promotion scores are always transient. Level zero means that there is no view.
         if (IsPromotion && view.Level is > 0 and < FeatureLevel.PromotionBans) scope = AttributeName.Transient;
         var owner = scope == CibAttributes.Options ? SetOf(view) : view.NodeNamed(call["node"]).Name;
         var name = new AttributeName(scope, owner, key);
@@ -59,18 +67,20 @@ internal sealed class AttributeTools(
         }
 
         await WriteAsync(view, name, TimeSpan.Zero);
-        // A score from before an upgrade is transient, and would hide the new one.
         var transient = name with { Scope = AttributeName.Transient };
-        if (IsPromotion && name != transient && view.Attributes.Find(transient) is not null)
-            await store.SetAsync(view, transient, null);
-        if (call.Has("delete") && !call.Has("quiet") && name != transient && view.Attributes.Find(name) is not null)
+        if (name == transient) return;
+
+        // Remove a transient score from before an upgrade, because it would hide the new permanent one.
+        if (IsPromotion && view.Attributes.Find(transient) is not null) await store.SetAsync(view, transient, null);
+        if (call.Has("delete") && !call.Has("quiet") && view.Attributes.Find(name) is not null)
             output.WriteLine($"Deleted {Describe(view, name)}-{key} name={key}");
     }
 
     public async Task RunAttrdUpdaterAsync()
     {
         var delay = DurationOf(call["delay"] ?? "0");
-        // Each write has its own delay, and is committed without a refresh.
+        // Ocf stores no delay with an attribute, and commits a write without a refresh. So these options do nothing,
+        // and setting a stored delay is unsupported.
         if (call.Has("update-delay") && delay > TimeSpan.Zero) throw new UnsupportedCall(call.ToString());
         if (call.Has("update-delay") || call.Has("refresh")) return;
         var key = call.Require("name");
@@ -84,8 +94,12 @@ internal sealed class AttributeTools(
         }
 
         var found = view.Attributes.Where(each => call.Has("all") ? each.Name.Scope == name.Scope : each.Name == name);
-        if (!found.Any()) store.RequireComplete();
-        if (!found.Any()) throw Missing(name);
+        if (!found.Any())
+        {
+            store.RequireComplete();
+            throw Missing(name);
+        }
+
         foreach (var each in found)
             output.WriteLine($"name=\"{key}\" host=\"{each.Name.Owner}\" value=\"{each.Value}\"");
     }
@@ -99,12 +113,15 @@ internal sealed class AttributeTools(
         _ => $"nodes attribute: id=nodes-{view.NodeNamed(name.Owner).Id}",
     };
 
+    /// <summary>Returns the name of the attribute that holds the resource's promotion score.</summary>
     private string PromotionName()
     {
-        var resource = (call["resource"] ?? call["promotion"]) is { Length: > 0 } named ? named : caller.Resource;
-        return resource is null
-            ? throw new CommandFailure(ExitCode.Usage, "outside an agent, name the resource")
-            : AttributeName.PromotionScore(node: "", resource.Split(':')[0]).Name;
+        var named = call["resource"] ?? call["promotion"];
+        var resource = string.IsNullOrEmpty(named) ? caller.Resource : named;
+        if (resource is null) throw new CommandFailure(ExitCode.Usage, "outside an agent, name the resource");
+
+        // Drop the instance number of a clone, as in "db:0".
+        return AttributeName.PromotionScore(node: "", resource.Split(':')[0]).Name;
     }
 
     private string Scope() => (call["type"] ?? call["lifetime"]) switch
@@ -118,10 +135,16 @@ internal sealed class AttributeTools(
         var other => throw new UnsupportedCall($"{call.Tool} --type {other}"),
     };
 
-    private string SetOf(AttributesListed view) => call["set-name"] is { } set
-        ? CibAttributes.OwnerOfSet(set)
-        : view.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.Options)?.Name.Owner
-            ?? CibAttributes.DefaultSet;
+    /// <summary>
+    /// Chooses the set of a cluster option: the set that the call names, else one that already has the option, else the
+    /// default set.
+    /// </summary>
+    private string SetOf(AttributesListed view)
+    {
+        if (call["set-name"] is { } set) return CibAttributes.OwnerOfSet(set);
+        var existing = view.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.Options);
+        return existing?.Name.Owner ?? CibAttributes.DefaultSet;
+    }
 
     private async Task QueryAsync(AttributesListed view, AttributeName name)
     {
@@ -141,23 +164,33 @@ internal sealed class AttributeTools(
     /// Looks up a value that Pacemaker stores as an attribute, but Ocf keeps in the cluster file or as an operator's
     /// command.
     /// </summary>
-    private async Task<string?> FindConfiguredAsync(AttributeName name) => store is not LiveCib ? null : name switch
+    private async Task<string?> FindConfiguredAsync(AttributeName name)
     {
-        { Scope: CibAttributes.Options } =>
-            CibXml.ValueOf((await store.ReadConfigurationAsync()).Section(name.Scope).Elements(), name.Name),
-        { Scope: CibAttributes.NodeUtilization } => CibAttributes.Read(await store.ReadConfigurationAsync()).Find(name),
-        { Name: "standby" or "maintenance" } => CibAttributes.Read(await store.ReadAsync()).Find(name),
-        _ => null,
-    };
+        if (store is not LiveCib) return null;
+        if (name.Scope == CibAttributes.Options)
+        {
+            var configuration = await store.ReadConfigurationAsync();
+            return CibXml.ValueOf(configuration.Section(name.Scope).Elements(), name.Name);
+        }
+
+        if (name.Scope == CibAttributes.NodeUtilization)
+            return CibAttributes.Read(await store.ReadConfigurationAsync()).Find(name);
+        if (name.Name is "standby" or "maintenance") return CibAttributes.Read(await store.ReadAsync()).Find(name);
+        return null;
+    }
 
     private async Task WriteAsync(AttributesListed view, AttributeName name, TimeSpan delay)
     {
         var value = call.Has("delete") ? null : call["update"];
         if (value?.StartsWith("value+", StringComparison.Ordinal) == true)
             throw new UnsupportedCall($"{call.Tool} --update value++");
-        if (name.Scope == CibAttributes.Options && store is LiveCib
-            && (UnlistedProperties.Any(name.Name.StartsWith) || await FindConfiguredAsync(name) is not null))
-            throw new UnsupportedCall($"{call.Tool} on the cluster property {name.Name}");
+        if (name.Scope == CibAttributes.Options && store is LiveCib)
+        {
+            var isClusterProperty =
+                UnlistedProperties.Any(name.Name.StartsWith) || await FindConfiguredAsync(name) is not null;
+            if (isClusterProperty) throw new UnsupportedCall($"{call.Tool} on the cluster property {name.Name}");
+        }
+
         if (store is LiveCib && name.Name is "standby" or "maintenance" or "terminate")
             await CommandAsync(name, CibXml.IsTrue(value));
         else

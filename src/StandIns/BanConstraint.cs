@@ -15,11 +15,14 @@ internal static class BanConstraint
     /// </summary>
     public static PromotionBan? Read(XElement constraint, XElement cib)
     {
+        // The constraint must have just two attributes (id and rsc), and one rule.
         if (constraint.Name != "rsc_location" || constraint.Attributes().Count() != 2) return null;
         if (constraint.Elements().ToList() is not [var rule] || !IsBan(rule)) return null;
-        if (CibXml.ResourcesIn(cib).WithId(constraint.Get("rsc")) is not { Name.LocalName: "clone" } clone
-            || CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique"))
-            || (clone.Element("group") ?? clone.Element("primitive")) is not { } inner) return null;
+        if (CibXml.ResourcesIn(cib).WithId(constraint.Get("rsc")) is not { Name.LocalName: "clone" } clone) return null;
+        if (CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique"))) return null;
+        var inner = clone.Element("group") ?? clone.Element("primitive");
+        if (inner is null) return null;
+
         var exempt = cib.Section("nodes").Elements().Where(node => rule.Elements().Any(each => Exempts(each, node)));
         var ban = new PromotionBan(
             inner.Get("id"), constraint.Get("id"), [.. exempt.Select(node => node.Get("uname"))],
@@ -27,15 +30,30 @@ internal static class BanConstraint
         return ban.Name.IsValid ? ban : null;
     }
 
-    private static bool IsBan(XElement rule) =>
-        rule.Name == "rule" && rule.Get("role") is "Master" or "Promoted" && rule.Get("score") == "-INFINITY"
-        && rule.Get("boolean-op") is "" or "and"
-        && rule.Elements().All(each => each.Name == "expression" && each.Get("operation") == "ne"
-            && each.Get("attribute") is "#uname" or [not '#', ..]);
+    /// <summary>Whether the rule forbids the promoted role where all of its "not equal" expressions hold.</summary>
+    private static bool IsBan(XElement rule)
+    {
+        if (rule.Name != "rule") return false;
+        var forbidsPromotion = rule.Get("role") is "Master" or "Promoted" && rule.Get("score") == "-INFINITY";
+        var isConjunction = rule.Get("boolean-op") is "" or "and";
+        return forbidsPromotion && isConjunction && rule.Elements().All(IsNotEqualExpression);
+    }
 
-    private static bool Exempts(XElement expression, XElement node) => string.Equals(
-        expression.Get("attribute") == "#uname"
+    /// <summary>
+    /// Whether the element tests an attribute for inequality. Of the built-in attributes, which begin with '#', only
+    /// the node's name is supported.
+    /// </summary>
+    private static bool IsNotEqualExpression(XElement element) =>
+        element.Name == "expression" && element.Get("operation") == "ne"
+        && element.Get("attribute") is "#uname" or [not '#', ..];
+
+    /// <summary>Whether the node has the expression's value, so that the ban does not apply to it.</summary>
+    private static bool Exempts(XElement expression, XElement node)
+    {
+        var attribute = expression.Get("attribute");
+        var nodeValue = attribute == "#uname"
             ? node.Get("uname")
-            : CibXml.ValueOf(node.Elements("instance_attributes"), expression.Get("attribute")),
-        expression.Get("value"), StringComparison.OrdinalIgnoreCase);
+            : CibXml.ValueOf(node.Elements("instance_attributes"), attribute);
+        return string.Equals(nodeValue, expression.Get("value"), StringComparison.OrdinalIgnoreCase);
+    }
 }

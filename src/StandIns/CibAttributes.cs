@@ -4,9 +4,13 @@ using Ocf.Groups;
 
 namespace Ocf.StandIns;
 
-/// <summary>Reads and writes attributes in a CIB, mapping each attribute scope to its place in the XML.</summary>
+/// <summary>
+/// Reads and writes attributes in a CIB (Pacemaker's XML document of configuration and status). Maps each attribute
+/// scope to its place in the XML.
+/// </summary>
 internal static class CibAttributes
 {
+    // The scopes that exist in addition to AttributeName.Transient and AttributeName.Permanent.
     public const string Options = "crm_config";
     public const string NodeUtilization = "utilization";
     public const string ResourceUtilization = "resource-utilization";
@@ -25,13 +29,15 @@ internal static class CibAttributes
     public static string? Find(this IEnumerable<ListedAttribute> all, AttributeName name) =>
         all.FirstOrDefault(each => each.Name == name)?.Value;
 
+    /// <summary>Replaces an attribute's value, or removes the attribute if the value is null.</summary>
     /// <returns>False if the CIB has no place for the attribute.</returns>
     public static bool TryWrite(XElement cib, AttributeName name, string? value)
     {
         if (SetOf(cib, name) is not { Parent: { } owner } set) return false;
         owner.Elements(set.Name).Elements("nvpair").Where(pair => NameOf(pair) == name).Remove();
         if (value is null) return true;
-        var id = $"{set.Get("id")}-{string.Concat(name.Name.Select(one => XmlConvert.IsNCNameChar(one) ? one : '.'))}";
+        var xmlSafeName = string.Concat(name.Name.Select(one => XmlConvert.IsNCNameChar(one) ? one : '.'));
+        var id = $"{set.Get("id")}-{xmlSafeName}";
         set.Add(CibXml.Create("nvpair", "id", id, "name", Printable(name.Name), "value", Printable(value)));
         return true;
     }
@@ -43,18 +49,27 @@ internal static class CibAttributes
     private static string Printable(string text) =>
         string.Concat(text.Select(one => XmlConvert.IsXmlChar(one) || char.IsSurrogate(one) ? one : ' '));
 
-    private static AttributeName? NameOf(XElement pair) =>
-        pair.Parent is not { Parent: { Parent: { } outer } owner } set ? null
-        : (owner.Name.LocalName, set.Name.LocalName) switch
+    /// <summary>
+    /// Derives the attribute's name from where an <c>nvpair</c> stands in the CIB. Returns null if it is no attribute.
+    /// </summary>
+    private static AttributeName? NameOf(XElement pair)
+    {
+        if (pair.Parent is not { Parent: { Parent: { } outer } owner } set) return null;
+        var key = pair.Get("name");
+        return (owner.Name.LocalName, set.Name.LocalName) switch
         {
-            ("transient_attributes", _) => new(AttributeName.Transient, outer.Get("uname"), pair.Get("name")),
-            ("node", "utilization") => new(NodeUtilization, owner.Get("uname"), pair.Get("name")),
-            ("node", _) => new(AttributeName.Permanent, owner.Get("uname"), pair.Get("name")),
-            ("primitive", "utilization") => new(ResourceUtilization, owner.Get("id"), pair.Get("name")),
-            (Options, _) => new(Options, OwnerOfSet(set.Get("id")), pair.Get("name")),
+            ("transient_attributes", _) => new AttributeName(AttributeName.Transient, outer.Get("uname"), key),
+            ("node", "utilization") => new AttributeName(NodeUtilization, owner.Get("uname"), key),
+            ("node", _) => new AttributeName(AttributeName.Permanent, owner.Get("uname"), key),
+            ("primitive", "utilization") => new AttributeName(ResourceUtilization, owner.Get("id"), key),
+            (Options, _) => new AttributeName(Options, OwnerOfSet(set.Get("id")), key),
             _ => null,
         };
+    }
 
+    /// <summary>
+    /// Returns the element that holds the attribute, and creates it if needed. Returns null if the CIB lacks the owner.
+    /// </summary>
     private static XElement? SetOf(XElement cib, AttributeName name)
     {
         var node = cib.Section("nodes").Elements().FirstOrDefault(each => each.Get("uname") == name.Owner);

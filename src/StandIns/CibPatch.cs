@@ -3,11 +3,14 @@ using System.Xml.Linq;
 namespace Ocf.StandIns;
 
 /// <summary>
-/// <c>crm_diff</c> and <c>cibadmin --patch</c>, for constraints. Together they are the compare-and-swap of DRBD 9.
+/// Implements <c>crm_diff</c> and <c>cibadmin --patch</c> for constraints. DRBD 9 uses the two as a compare-and-swap: a
+/// patch applies only if the CIB's epoch has not changed since the diff.
 /// </summary>
 internal static class CibPatch
 {
     private const string Constraints = "/cib/configuration/constraints";
+
+    // Pacemaker's exit codes for "the inputs differ" and "the update is older than the configuration".
     private const int Differs = 1;
     private const int Outdated = 103;
 
@@ -26,9 +29,12 @@ internal static class CibPatch
         foreach (var removed in OnlyIn(before, after))
             patch.Add(CibXml.Create("change", "operation", "delete", "path", PathOf(removed)));
         foreach (var added in OnlyIn(after, before))
-            patch.Attach(CibXml.Create(
-                "change", "operation", "create", "path", Constraints, "position", added.ElementsBeforeSelf().Count()))
-                .Add(added);
+        {
+            var position = added.ElementsBeforeSelf().Count();
+            var change = CibXml.Create("change", "operation", "create", "path", Constraints, "position", position);
+            patch.Attach(change).Add(added);
+        }
+
         if (patch.Element("change") is null) return ExitCode.Success;
         output.WriteLine(CibXml.Format(patch));
         return Differs;

@@ -12,8 +12,11 @@ namespace Ocf.StandIns;
 /// </summary>
 internal static class CibStatus
 {
-    /// <summary>The call id and status of an operation that is under way, and its exit code.</summary>
-    private const int Pending = -1, NoResult = 193;
+    /// <summary>The call id and the status that Pacemaker gives an operation in progress.</summary>
+    private const int Pending = -1;
+
+    /// <summary>The exit code that Pacemaker gives an operation in progress.</summary>
+    private const int NoResult = 193;
 
     public static void Write(XElement cib, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
     {
@@ -37,6 +40,7 @@ internal static class CibStatus
             Override(primitive, "is-managed", !resource.IsManaged, "false", "true");
         }
 
+        // Add the constraints that operators' commands have created. Their ids begin with "cli-".
         foreach (var each in status.Details.Bans.Concat(status.Details.Moves))
             if (each.Id.StartsWith("cli-", StringComparison.Ordinal))
                 cib.Section("constraints").Add(CibXml.Create(
@@ -50,11 +54,19 @@ internal static class CibStatus
         let isOnline = state?.Get("crmd") == "online"
         let sets = node.Elements("instance_attributes")
         select new NodeSummary(
-            node.Get("uname"), isOnline, isOnline, CibXml.IsTrue(CibXml.ValueOf(sets, "standby")),
-            CibXml.IsTrue(CibXml.ValueOf(sets, "maintenance")), node.GetNumber("id"), node.Get("type") == "remote",
-            IsUnclean: !isOnline && state?.Get("expected") != "down", IsPending: false);
+            Name: node.Get("uname"),
+            IsMember: isOnline,
+            HasReported: isOnline,
+            IsStandby: CibXml.IsTrue(CibXml.ValueOf(sets, "standby")),
+            IsInMaintenance: CibXml.IsTrue(CibXml.ValueOf(sets, "maintenance")),
+            Number: node.GetNumber("id"),
+            IsRemote: node.Get("type") == "remote",
+            IsUnclean: !isOnline && state?.Get("expected") != "down",
+            IsPending: false);
 
-    /// <summary>The active instances of a primitive. Those of a unique clone or a bundle have a number.</summary>
+    /// <summary>
+    /// Reads the active instances of a primitive. In a unique clone or a bundle, their ids end with an instance number.
+    /// </summary>
     public static IEnumerable<InstanceSummary> InstancesOf(XElement cib, string id) =>
         from node in cib.Ensure("status").Elements("node_state")
         from history in node.Descendants("lrm_resource")
@@ -69,15 +81,21 @@ internal static class CibStatus
     /// </summary>
     private static void Override(XElement primitive, string name, bool isOff, string off, string on)
     {
-        if (isOff == (CibXml.MetaOf(primitive, name) == off)) return;
+        var isConfiguredOff = CibXml.MetaOf(primitive, name) == off;
+        if (isOff == isConfiguredOff) return;
         var set = primitive.Ensure("meta_attributes", "id", $"{primitive.Get("id")}-meta_attributes");
         set.Elements().Where(pair => pair.Get("name") == name).Remove();
         set.Add(CibXml.Create("nvpair", "id", $"{set.Get("id")}-{name}", "name", name, "value", isOff ? off : on));
     }
 
+    /// <summary>Whether the name is the id followed by an instance number, as in <c>db:0</c> or <c>db-0</c>.</summary>
     private static bool IsNumbered(string name, string id) => name.StartsWith(id, StringComparison.Ordinal)
         && name[id.Length..] is [':' or '-', .. var number] && uint.TryParse(number, out _);
 
+    /// <summary>
+    /// Derives an instance's state from its last operation. The OCF exit code 0 means success, 7 "not running", and 8
+    /// "running promoted".
+    /// </summary>
     private static ResourceState StateAfter(XElement? last) => (last?.Get("operation"), last?.Get("rc-code")) switch
     {
         (null, _) or ("stop", "0") or ("monitor", "7") => ResourceState.Stopped,
@@ -87,6 +105,7 @@ internal static class CibStatus
         _ => ResourceState.Failed,
     };
 
+    /// <summary>Builds a node's <c>node_state</c> element, with the histories of its resources.</summary>
     private static XElement Describe(NodeSummary node, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
     {
         // DRBD resumes writing when its peer is expected down, so report "down" only for a node that is known off.
@@ -99,8 +118,8 @@ internal static class CibStatus
         foreach (var resource in status.Resources)
         {
             // A primary that has not reported yet must not appear absent, or a replica would try to take over its role.
-            if (!node.HasReported && node.Name != status.Details.Node
-                && attributes.Find(AttributeName.Promoted(node.Name, resource.Id)) is not null)
+            var isUnreportedPeer = !node.HasReported && node.Name != status.Details.Node;
+            if (isUnreportedPeer && attributes.Find(AttributeName.Promoted(node.Name, resource.Id)) is not null)
                 histories.Add(Describe(resource, ResourceState.Promoted));
             foreach (var instance in resource.Instances.Where(each => each.Node == node.Name))
                 histories.Add(Describe(resource, instance.State));
@@ -116,12 +135,13 @@ internal static class CibStatus
     private static XElement? Describe(ResourceSummary resource, ResourceState state)
     {
         if (state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Expected) return null;
+        // An agent's name is class:type or class:provider:type.
         var agent = resource.Agent.Split(':');
         var history = CibXml.Create("lrm_resource", "id", resource.Id, "class", agent[0], "type", agent[^1]);
         if (agent.Length == 3) history.SetAttributeValue("provider", agent[1]);
         var done = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
-        if (state != ResourceState.Starting)
-            Add("last", done, call: 1, state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0, status: 0);
+        var exitCode = state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0;
+        if (state != ResourceState.Starting) Add("last", done, call: 1, exitCode, status: 0);
         var pending = state switch
         {
             ResourceState.Starting => "start",
@@ -130,7 +150,7 @@ internal static class CibStatus
             ResourceState.Demoting => "demote",
             _ => null,
         };
-        if (pending is not null) Add(pending, pending, Pending, NoResult, Pending);
+        if (pending is not null) Add(id: pending, operation: pending, call: Pending, code: NoResult, status: Pending);
         return history;
 
         void Add(string id, string operation, int call, int code, int status) => history.Add(CibXml.Create(

@@ -12,21 +12,41 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
     {
         if (call.Has("query"))
         {
-            var found = Select(new XDocument(await store.ReadAsync()));
-            if (found.Count == 0) store.RequireComplete();
-            if (found.Count == 0) throw new CommandFailure(ExitCode.NoSuchObject, "nothing in the CIB matches");
-            terminal.Output.WriteLine(CibXml.Format(found is [var only] ? only : new XElement("xpath-query", found)));
+            await QueryAsync();
             return;
         }
 
         if (!Changes.Any(call.Has)) throw new CommandFailure(ExitCode.Usage, "give a command, such as --query");
-        var input = call["xml-text"] is { } text ? CibXml.Parse(text)
-            : call.Has("xml-pipe") ? CibXml.Load(terminal.Input)
-            : CibXml.Load(call.Require("xml-file"));
-        if (call.Has("patch")) await store.EditConstraintsAsync(cib => CibPatch.Apply(input, cib));
-        else if (input.Name != "rsc_location" || input.Get("id") == "")
+        var input = ReadInput();
+        if (call.Has("patch"))
+        {
+            await store.EditConstraintsAsync(cib => CibPatch.Apply(input, cib));
+            return;
+        }
+
+        if (input.Name != "rsc_location" || input.Get("id") == "")
             throw new UnsupportedCall($"{call} on anything but an rsc_location with an id");
-        else await store.EditConstraintsAsync(cib => Edit(cib.Section("constraints"), input));
+        await store.EditConstraintsAsync(cib => Edit(cib.Section("constraints"), input));
+    }
+
+    private async Task QueryAsync()
+    {
+        var found = Select(new XDocument(await store.ReadAsync()));
+        if (found.Count == 0)
+        {
+            store.RequireComplete();
+            throw new CommandFailure(ExitCode.NoSuchObject, "nothing in the CIB matches");
+        }
+
+        var result = found is [var only] ? only : new XElement("xpath-query", found);
+        terminal.Output.WriteLine(CibXml.Format(result));
+    }
+
+    private XElement ReadInput()
+    {
+        if (call["xml-text"] is { } text) return CibXml.Parse(text);
+        if (call.Has("xml-pipe")) return CibXml.Load(terminal.Input);
+        return CibXml.Load(call.Require("xml-file"));
     }
 
     private static void Merge(XElement target, XElement update)
@@ -37,9 +57,14 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
             else target.Add(child);
     }
 
+    /// <summary>
+    /// Returns the elements that <c>--xpath</c> or <c>--scope</c> selects. A match that is an attribute or text stands
+    /// for its element.
+    /// </summary>
     private List<XElement> Select(XDocument cib)
     {
-        var path = call["xpath"] ?? (call["scope"] is { } scope and not "all" ? $"(//{scope})[1]" : "/cib");
+        var scopePath = call["scope"] is { } scope and not "all" ? $"(//{scope})[1]" : "/cib";
+        var path = call["xpath"] ?? scopePath;
         try
         {
             var matches = (cib.XPathEvaluate(path) as IEnumerable<object> ?? []).OfType<XObject>();
@@ -51,6 +76,10 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
         }
     }
 
+    /// <summary>
+    /// Creates, replaces, modifies or deletes one constraint. A deletion does nothing unless the constraint exists and
+    /// has all the attributes of the input.
+    /// </summary>
     private void Edit(XElement constraints, XElement input)
     {
         var id = input.Get("id");
@@ -58,9 +87,11 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
         {
             if (call.Has("create") || call.Has("allow-create")) constraints.Add(input);
             else if (!call.Has("delete")) throw new CommandFailure(ExitCode.NoSuchObject, $"there is no '{id}'");
+            return;
         }
-        else if (call.Has("create")) throw new CommandFailure(ExitCode.Exists, $"'{id}' exists already");
-        else if (call.Has("replace")) known.ReplaceWith(input);
+
+        if (call.Has("create")) throw new CommandFailure(ExitCode.Exists, $"'{id}' exists already");
+        if (call.Has("replace")) known.ReplaceWith(input);
         else if (call.Has("modify")) Merge(known, input);
         else if (input.Attributes().All(each => known.Attribute(each.Name)?.Value == each.Value)) known.Remove();
     }

@@ -10,10 +10,12 @@ internal static partial class DlmSettings
 {
     public const string Path = "/etc/dlm/dlm.conf";
 
+    /// <summary>The options that must stay enabled, as alternatives in a regular expression.</summary>
     private const string Needed = "enable_fencing|enable_quorum_lockspace|repeat_failed_fencing";
     private const string MustWait = "but the DLM must wait for Ocf's quorum and fencing; remove it";
     private const string OnlyOcfFences = "but only Ocf may fence; move it to 'fencing' in the cluster file";
 
+    /// <summary>Describes the first unsafe setting and its remedy. Returns null if there is none.</summary>
     /// <param name="arguments">The agent's parameter <c>args</c>.</param>
     /// <param name="file">The lines of <see cref="Path"/>.</param>
     public static string? ObjectionTo(string arguments, IEnumerable<string> file)
@@ -39,7 +41,10 @@ internal static partial class DlmSettings
     [GeneratedRegex($@"(?<!\S)((-f|--({Needed}))[\s=]*0+(?!\d)|--(?!\S))")]
     private static partial Regex DisablingArgument();
 
-    /// <summary><c>--fence_all</c> and <c>--unfence_all</c>, which the daemon also accepts abbreviated.</summary>
+    /// <summary>
+    /// Matches <c>--fence_all</c> with any agent but <c>dlm_stonith</c>, and <c>--unfence_all</c>. The daemon also
+    /// accepts them abbreviated.
+    /// </summary>
     [GeneratedRegex(@"(?<!\S)--(fe\w*\b(?!(=|\s+)dlm_stonith(?!\S))|u\w*)")]
     private static partial Regex DeviceArgument();
 
@@ -49,6 +54,7 @@ internal static partial class DlmSettings
     [GeneratedRegex($@"^({Needed})\b(?!\s*=\s*0*[1-9])")]
     private static partial Regex DisablingLine();
 
+    /// <summary>Matches a line that sets up fencing, other than <c>fence_all dlm_stonith</c>.</summary>
     [GeneratedRegex(@"^(device|connect|unfence|fence_all(?!\s+dlm_stonith$))")]
     private static partial Regex DeviceLine();
 }

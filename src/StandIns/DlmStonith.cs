@@ -6,32 +6,39 @@ using Ocf.Resources;
 namespace Ocf.StandIns;
 
 /// <summary>
-/// The stand-in for <c>dlm_stonith</c>. Its success lets the kernel recover the locks of a node. After a failure
-/// <c>dlm_controld</c> runs it again.
+/// The stand-in for <c>dlm_stonith</c>, the helper that <c>dlm_controld</c> runs to fence a node. It succeeds once the
+/// kernel may safely recover that node's locks. If it fails, <c>dlm_controld</c> runs it again.
 /// </summary>
 internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string, string?> variable)
 {
     public async Task<int> RunAsync(IReadOnlyList<string> words, TextReader input)
     {
         if (words is [DlmLaunch.Check]) return await CheckAsync();
-        var peer = (words.Count == 0 ? DlmPeer.Find(variable(DlmPeer.Variable), ReadId(input)) : null)
-            ?? throw new CommandFailure(
+        // The daemon passes no arguments, and writes the node's id to standard input.
+        var peer = words.Count == 0 ? DlmPeer.Find(variable(DlmPeer.Variable), ReadId(input)) : null;
+        if (peer is null)
+            throw new CommandFailure(
                 ExitCode.Usage, "only dlm_controld runs this, for a node that it has lost; use 'ocf fence NODE'");
+
         var request = new AskDlmRecovery(peer.Number, peer.Incarnation);
         var response = await AskAsync(request);
-        for (var member = response.Member; !response.MayRecover;)
+        // The node's incarnation at the first answer; zero if it was not a member.
+        var member = response.Member;
+        while (!response.MayRecover)
         {
             await Task.Delay(AskDlmRecovery.Interval);
             if (response.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, response.Refusal);
             // The node may have rebooted. Fail, so that the daemon waits post_join_delay for it and then asks again.
             if (response.Member != 0 && response.Member != member)
                 throw new CommandFailure(ExitCode.Unsatisfied, $"node {peer.Id} has joined before it was fenced");
+            // Ask for that incarnation to be fenced, unless the peer wins the tie after a split. Zero means no fencing.
             response = await AskAsync(request with { Fence = peer.Wins ? 0 : member });
         }
 
         return ExitCode.Success;
     }
 
+    /// <summary>Reads the id from the line <c>node=ID</c>. Returns zero if there is no such line.</summary>
     private static int ReadId(TextReader input)
     {
         while (input.ReadLine() is { } line)

@@ -11,6 +11,7 @@ namespace Ocf.StandIns;
 /// </summary>
 internal sealed class FileCib(string path, string self) : ICibStore
 {
+    /// <summary>The errno <c>EWOULDBLOCK</c>, which .NET reports when another process holds the file's lock.</summary>
     private const int WouldBlock = 11;
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(10);
 
@@ -48,6 +49,7 @@ internal sealed class FileCib(string path, string self) : ICibStore
         _cib = CibXml.Load(path);
         var before = new XElement(_cib.Ensure("configuration"));
         edit(_cib);
+        // As in Pacemaker, only a change of the configuration raises the epoch.
         if (!XNode.DeepEquals(before, _cib.Ensure("configuration")))
             _cib.SetAttributeValue("epoch", _cib.GetNumber("epoch") + 1L);
         var content = System.Text.Encoding.UTF8.GetBytes(CibXml.Format(_cib) + "\n");

@@ -4,7 +4,10 @@ using Ocf.Groups;
 
 namespace Ocf.StandIns;
 
-/// <summary>What the stand-ins work on: the running cluster, or the file that <c>CIB_file</c> names.</summary>
+/// <summary>
+/// Holds the CIB (Pacemaker's XML document of configuration and status) that the stand-in tools read and change. It is
+/// the running cluster, or the file that <c>CIB_file</c> names.
+/// </summary>
 internal interface ICibStore
 {
     /// <summary>The client for commands and fencing.</summary>
@@ -27,10 +30,10 @@ internal interface ICibStore
             throw new CommandFailure(ExitCode.NotConnected, "the node has not received the cluster's attributes yet");
     }
 
-    /// <summary>The nodes, and the attributes of that name.</summary>
+    /// <summary>Reads the nodes, and the attributes of that name. An empty name reads only the nodes.</summary>
     Task<AttributesListed> ReadAttributesAsync(string name);
 
-    /// <param name="value">Null removes the attribute.</param>
+    /// <summary>Sets an attribute, or removes it if <paramref name="value"/> is null.</summary>
     Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default);
 
     /// <summary>
@@ -38,6 +41,7 @@ internal interface ICibStore
     /// </summary>
     Task<XElement> ReadConfigurationAsync();
 
+    /// <summary>Reads the whole CIB, with its status and attributes.</summary>
     Task<XElement> ReadAsync();
 
     /// <summary>Edits the constraints atomically. After a conflict the edit is repeated on the newer CIB.</summary>

@@ -32,8 +32,10 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
         if (Bytes(value ?? "") > StateLimits.Value)
             throw new CommandFailure(ExitCode.Usage, $"a value has at most {StateLimits.Value} bytes");
         var outcome = await _node.SetAttributeAsync(new SetAttribute(name, value, delay), limit);
-        // The node keeps its own attributes, shows them to its agents, and publishes them when it has quorum.
-        var isQueued = name.Owner == view.Node && outcome is StateOutcome.Unavailable or StateOutcome.Unknown;
+        // A write of the node's own attribute succeeds even if it is not confirmed. The node keeps the value, shows it
+        // to its agents, and publishes it when it has quorum.
+        var isUnconfirmed = outcome is StateOutcome.Unavailable or StateOutcome.Unknown;
+        var isQueued = name.Owner == view.Node && isUnconfirmed;
         if (outcome == StateOutcome.Done || isQueued) return;
         throw new CommandFailure(
             outcome == StateOutcome.Unknown ? ExitCode.Indeterminate : ExitCode.Unsatisfied,
@@ -49,11 +51,12 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
     {
         var attributes = (await ListAsync(name: null)).Attributes;
         var cib = await ReadConfigurationAsync();
-        CibStatus.Write(
-            cib, await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit), attributes);
+        var status = await Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
+        CibStatus.Write(cib, status, attributes);
         cib.SetAttributeValue("epoch", attributes.Find(Epoch) ?? "1");
         foreach (var (name, value) in attributes)
         {
+            // A promotion ban is stored as an attribute, but appears in the CIB as the constraint that created it.
             if (PromotionBan.Read(name, value) is not { } ban) CibAttributes.TryWrite(cib, name, value);
             else if (CibXml.ResourcesIn(cib).WithId(ban.Group) is not null)
                 cib.Section("constraints").Add(CibXml.Parse(ban.Source));
@@ -71,6 +74,10 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
         while (!await TryEditAsync(edit)) await Task.Delay(Pause, limit);
     }
 
+    /// <summary>
+    /// Applies the edit to a copy of the CIB, and commits the bans that it adds or removes. Returns false if the bans
+    /// have changed meanwhile, so that the caller must try again.
+    /// </summary>
     private async Task<bool> TryEditAsync(Action<XElement> edit)
     {
         var stored = await Cluster.State.ListAsync($"{AttributeName.Prefix}{PromotionBan.Scope}/", limit);
@@ -100,6 +107,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy reads, CancellationToke
         return await Cluster.State.TryChangeAsync(expected, writes, limit) is not null;
     }
 
+    /// <summary>Reads attributes, and repeats the read for as long as the <see cref="ReadPolicy"/> demands.</summary>
     /// <param name="name">Null for all attributes, and empty for none.</param>
     private async Task<AttributesListed> ListAsync(string? name)
     {

@@ -5,7 +5,10 @@ using Ocf.Resources;
 
 namespace Ocf.StandIns;
 
-/// <summary>The stand-in for <c>crm_mon</c>, in its two XML formats, and its list of nodes as text.</summary>
+/// <summary>
+/// The stand-in for Pacemaker's <c>crm_mon</c>. It prints the status in either of that tool's two XML formats, or the
+/// list of nodes as text.
+/// </summary>
 internal static class MonitorTool
 {
     /// <summary>The release of Pacemaker whose tools the stand-ins are compared with.</summary>
@@ -43,6 +46,7 @@ internal static class MonitorTool
 
         if (call.ListsOnlyNodes) result.Elements().Where(each => $"{each.Name}" is not ("nodes" or "status")).Remove();
         result.Ensure("nodes").Elements().Where(node => !IsSelected(node.Get("name"))).Remove();
+        // The legacy format has another root, and lacks the final status element.
         if (call.Has("as-xml"))
             result = new("crm_mon", new XAttribute("version", Version), result.Elements().SkipLast(1));
         output.WriteLine(CibXml.Format(result));
@@ -64,8 +68,11 @@ internal static class MonitorTool
             output.WriteLine($"  * {(node.IsRemote ? "Remote" : "")}Node {node.Name}: {StateOf(node)}");
         foreach (var isRemote in (bool[])[false, true])
         foreach (var state in (string[])["Online", "OFFLINE"])
-            if (byState[state].Where(node => node.IsRemote == isRemote).Select(at => at.Name).ToList() is [_, ..] names)
+        {
+            var names = byState[state].Where(node => node.IsRemote == isRemote).Select(node => node.Name).ToList();
+            if (names.Count > 0)
                 output.WriteLine($"  * {(isRemote ? "Remote" : "")}{state}: [ {string.Join(' ', names)} ]");
+        }
 
         string StateOf(NodeSummary node) => node switch
         {
@@ -86,18 +93,25 @@ internal static class MonitorTool
         where primitive.Get("class") != "stonith"
         let id = primitive.Get("id")
         let clone = primitive.Ancestors("clone").FirstOrDefault()
+        let groupId = primitive.Ancestors("group").FirstOrDefault()?.Get("id") ?? id
+        let agent = $"{primitive.Get("class")}:{primitive.Get("provider")}:{primitive.Get("type")}".Replace("::", ":")
         select new ResourceSummary(
-            id, primitive.Ancestors("group").FirstOrDefault()?.Get("id") ?? id,
-            CibXml.MetaOf(primitive, "target-role") == "Stopped",
-            CibXml.IsTrue(CibXml.MetaOf(primitive, "is-managed") ?? "true"),
+            id,
+            groupId,
+            IsDisabled: CibXml.MetaOf(primitive, "target-role") == "Stopped",
+            IsManaged: CibXml.IsTrue(CibXml.MetaOf(primitive, "is-managed") ?? "true"),
             Obstacle: "",
             [.. CibStatus.InstancesOf(cib, id)],
-            $"{primitive.Get("class")}:{primitive.Get("provider")}:{primitive.Get("type")}".Replace("::", ":"),
+            agent,
             MigrationThreshold: 0,
-            clone is null ? null : new CloneSummary(
-                clone.Get("id"), CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique")),
-                CibXml.IsTrue(CibXml.MetaOf(clone, "promotable"))));
+            clone is null ? null : ReadClone(clone));
 
+    private static CloneSummary ReadClone(XElement clone) => new(
+        clone.Get("id"),
+        CibXml.IsTrue(CibXml.MetaOf(clone, "globally-unique")),
+        CibXml.IsTrue(CibXml.MetaOf(clone, "promotable")));
+
+    /// <summary>Reads the constraints with a negative score, and a ban for each node that a DRBD rule covers.</summary>
     private static IEnumerable<LocationSummary> BansOf(XElement cib)
     {
         foreach (var location in cib.Section("constraints").Elements("rsc_location"))

@@ -13,17 +13,21 @@ internal static class NodeTools
     /// </summary>
     public static AttributeOwner NodeNamed(this AttributesListed view, string? name)
     {
-        return Find(name is null or "" ? view.Node : name)
-            ?? (name?.Split('.')[0] == Environment.MachineName ? Find(view.Node) : null)
-            ?? throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{name ?? view.Node}'");
+        if (Find(name is null or "" ? view.Node : name) is { } found) return found;
+        var isHostName = name?.Split('.')[0] == Environment.MachineName;
+        if (isHostName && Find(view.Node) is { } localNode) return localNode;
+        throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{name ?? view.Node}'");
 
         AttributeOwner? Find(string wanted) =>
             view.Nodes.FirstOrDefault(node => node.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase));
     }
 
-    public static async Task RunCrmNodeAsync(ToolCall call, ICibStore store, AgentCaller caller, TextWriter output) =>
-        output.WriteLine(
-            call.Has("name") && caller.Node is { } own ? own : Answer(call, await store.ReadAttributesAsync("")));
+    public static async Task RunCrmNodeAsync(ToolCall call, ICibStore store, AgentCaller caller, TextWriter output)
+    {
+        // An agent's environment names its node, so that query needs no request.
+        if (call.Has("name") && caller.Node is { } own) output.WriteLine(own);
+        else output.WriteLine(Answer(call, await store.ReadAttributesAsync("")));
+    }
 
     /// <summary>
     /// Runs <c>crmadmin --status</c>, with which DRBD's handler checks whether its peer is really alive and not merely
@@ -32,10 +36,12 @@ internal static class NodeTools
     public static async Task RunCrmadminAsync(
         ToolCall call, ICibStore store, TextWriter output, CancellationToken limit)
     {
-        var name = (await store.ReadAttributesAsync("")).NodeNamed(call.Require("status")).Name;
+        var view = await store.ReadAttributesAsync("");
+        var name = view.NodeNamed(call.Require("status")).Name;
         var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
         // Check liveness too, because the coordinator answers from its stored reports, however old they are.
-        var isSilent = (await store.Cluster.Liveness.GetAsync(limit)).Any(at => at.Node == name && at.Suspicion > 0);
+        var liveness = await store.Cluster.Liveness.GetAsync(limit);
+        var isSilent = liveness.Any(at => at.Node == name && at.Suspicion > 0);
         if (isSilent || !status.Nodes.Any(node => node.Name == name && node.HasReported))
             throw new CommandFailure(ExitCode.NotConnected, $"{name} does not answer");
         output.WriteLine($"Controller on {name} in state {(name == status.Coordinator ? "S_IDLE" : "S_NOT_DC")}: ok");
@@ -60,12 +66,14 @@ internal static class NodeTools
     /// </summary>
     public static async Task FenceAsync(string node, string by, ICibStore store, CancellationToken limit)
     {
-        if (node != (await store.ReadAttributesAsync("")).Node)
+        var view = await store.ReadAttributesAsync("");
+        if (node != view.Node)
         {
             await store.Cluster.Fencing.FenceAsync(node, by, limit);
             return;
         }
 
+        // The first request only learns the node's incarnation. The second asks for that incarnation to be fenced.
         var fenced = await TerminateAsync(incarnation: null);
         if (fenced.Life is not null) fenced = await TerminateAsync(fenced.Life);
         if (fenced.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, fenced.Why);

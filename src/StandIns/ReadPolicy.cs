@@ -9,8 +9,10 @@ namespace Ocf.StandIns;
 /// that finds no peer wipes its data, and a Redis that finds no primary lowers that node's score. Most agents treat a
 /// failed query as an empty answer, so a read waits for as long as its action can afford.
 /// </summary>
-/// <param name="isUnlimited">While the node has quorum, only the timeout of the action ends the wait.</param>
-/// <param name="deadline">When any other wait ends, in <see cref="Environment.TickCount64"/>.</param>
+/// <param name="isUnlimited">
+/// Whether a read ignores the deadline while a quorate node is catching up. Only the action's timeout ends it then.
+/// </param>
+/// <param name="deadline">The <see cref="Environment.TickCount64"/> at which every other wait ends.</param>
 internal sealed class ReadPolicy(bool isUnlimited, long deadline)
 {
     /// <summary>The unit in which <c>/proc</c> gives the start of a process (USER_HZ).</summary>
@@ -19,8 +21,9 @@ internal sealed class ReadPolicy(bool isUnlimited, long deadline)
     public static ReadPolicy NoWait { get; } = new(isUnlimited: false, deadline: 0);
 
     /// <summary>
-    /// A stop or demotion never waits, because it must work without quorum, and a late one gets the node fenced. Other
-    /// actions wait for the first half of their timeout, so that the agent has the second half for its work.
+    /// Returns the policy for the caller's action. A stop or demotion never waits, because it must work without quorum,
+    /// and a late one gets the node fenced. Other actions wait for the first half of their timeout, so that the agent
+    /// has the second half for its work.
     /// </summary>
     public static ReadPolicy For(AgentCaller caller)
     {
@@ -30,8 +33,13 @@ internal sealed class ReadPolicy(bool isUnlimited, long deadline)
         return new(isUnlimited: caller.Action is "start" or "promote", deadline);
     }
 
-    public bool WaitsFor(AttributesListed view) => (view.IsCatchingUp && isUnlimited)
-        || ((view.IsCatchingUp || view.IsIncomplete) && Environment.TickCount64 < deadline);
+    /// <summary>Whether the read must be repeated, because this answer may be out of date.</summary>
+    public bool WaitsFor(AttributesListed view)
+    {
+        if (view.IsCatchingUp && isUnlimited) return true;
+        var mayBeOutdated = view.IsCatchingUp || view.IsIncomplete;
+        return mayBeOutdated && Environment.TickCount64 < deadline;
+    }
 
     /// <summary>
     /// Returns how long the current action has been running. An agent is the leader of its own process session, so all

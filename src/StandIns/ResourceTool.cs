@@ -5,9 +5,13 @@ using Ocf.Resources;
 
 namespace Ocf.StandIns;
 
-/// <summary>The stand-in for <c>crm_resource</c>.</summary>
+/// <summary>
+/// The stand-in for Pacemaker's <c>crm_resource</c>. It locates, bans or fails a resource, reads its parameters, and
+/// sets its utilization.
+/// </summary>
 internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller caller, Terminal terminal)
 {
+    /// <summary>The resource's id, without the instance number of a clone.</summary>
     private string Id => call.Require("resource").Split(':')[0];
 
     public Task RunAsync(CancellationToken limit)
@@ -16,9 +20,10 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         if (call.Has("ban")) return BanAsync(limit);
         if (call.Has("fail")) return FailAsync(limit);
         if (call["get-parameter"] is { } wanted) return GetAsync(wanted);
-        return (call["set-parameter"] ?? call["delete-parameter"]) is { } name
-            ? SetUtilizationAsync(name, call.Has("set-parameter") ? call.Require("parameter-value") : null)
-            : throw new UnsupportedCall(call.ToString());
+        var name = call["set-parameter"] ?? call["delete-parameter"];
+        if (name is null) throw new UnsupportedCall(call.ToString());
+        var value = call.Has("set-parameter") ? call.Require("parameter-value") : null;
+        return SetUtilizationAsync(name, value);
     }
 
     private XElement FindIn(XElement cib) => CibXml.ResourcesIn(cib).WithId(Id)
@@ -31,9 +36,10 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
             .SelectMany(each => CibStatus.InstancesOf(cib, each.Get("id"))).DistinctBy(each => each.Node).ToList();
         if (instances.Count == 0 && !call.Has("quiet")) terminal.Error.WriteLine($"resource {Id} is NOT running");
         foreach (var (node, state, _, _) in instances)
-            terminal.Output.WriteLine(call.Has("quiet")
-                ? node
-                : $"resource {Id} is running on: {node}{(state == ResourceState.Promoted ? " Promoted" : "")}");
+        {
+            var role = state == ResourceState.Promoted ? " Promoted" : "";
+            terminal.Output.WriteLine(call.Has("quiet") ? node : $"resource {Id} is running on: {node}{role}");
+        }
     }
 
     /// <summary>
@@ -42,8 +48,10 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     /// </summary>
     private async Task BanAsync(CancellationToken limit)
     {
-        var node = (await store.ReadAttributesAsync("")).NodeNamed(call["node"]).Name;
+        var view = await store.ReadAttributesAsync("");
+        var node = view.NodeNamed(call["node"]).Name;
         var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit);
+        // A ban applies to the whole group. The caller may name a member of the group, or the clone around it.
         var group = status.Resources.FirstOrDefault(each => each.Id == Id || $"{each.Group}-clone" == Id)?.Group ?? Id;
         await store.Cluster.Orders.RunAsync(new(OperatorAction.Ban, group, node) { NoWait = true }, limit);
     }
@@ -55,8 +63,9 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
         try
         {
-            if (!await store.Cluster.Health.Of(Id)
-                .ReportAsync(ResourceHealth.Failed, call.ToString(), evidence: "", limit))
+            var isAccepted = await store.Cluster.Health.Of(Id)
+                .ReportAsync(ResourceHealth.Failed, call.ToString(), evidence: "", limit);
+            if (!isAccepted)
                 throw new CommandFailure(ExitCode.NotReached, $"{Id} does not run here, or is under maintenance");
         }
         catch (RequestRefusedException)
@@ -73,14 +82,19 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
 
     private async Task<string?> FindAsync(string name)
     {
-        // PAF asks in every action, also for a resource that is not yet or no longer configured.
+        // Prefer the agent's own environment. PAF, the PostgreSQL agent, asks in every action, even for a resource that
+        // is not yet or no longer configured.
         if (call.Has("meta") && Id == caller.Resource && caller.Meta(name) is { } own) return own;
         if (call.Has("meta")) return CibXml.MetaOf(FindIn(await store.ReadAsync()), name);
-        if (call.Has("utilization")
-            && (await store.ReadAttributesAsync(name)).Attributes.Find(UtilizationOf(name)) is { } amount)
-            return amount;
+        if (call.Has("utilization"))
+        {
+            var view = await store.ReadAttributesAsync(name);
+            if (view.Attributes.Find(UtilizationOf(name)) is { } amount) return amount;
+        }
+
         var kind = call.Has("utilization") ? "utilization" : "instance_attributes";
-        return CibXml.ValueOf(FindIn(await store.ReadConfigurationAsync()).AncestorsAndSelf().Elements(kind), name);
+        var resource = FindIn(await store.ReadConfigurationAsync());
+        return CibXml.ValueOf(resource.AncestorsAndSelf().Elements(kind), name);
     }
 
     private AttributeName UtilizationOf(string name) => new(CibAttributes.ResourceUtilization, Id, name);

@@ -29,6 +29,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
         return Array.IndexOf(AgentCommands.Names, name) < 0 ? null : name;
     }
 
+    /// <summary>Whether the path is a symbolic link to Ocf's program.</summary>
     public static bool IsLinkedAt(string path) =>
         Path.GetFileName(new FileInfo(path).LinkTarget) == Path.GetFileName(AgentCommands.Program);
 
@@ -79,8 +80,9 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
         if (call.Operands is [var operand, ..]) throw new CommandFailure(ExitCode.Usage, $"'{operand}' is no option");
         if (call.UnsupportedForm is { } form) throw new UnsupportedCall(form);
         if (call.Tool == "crm_diff" && !call.Has("version")) return CibPatch.Diff(call, terminal.Output);
+
         var attributes = new AttributeTools(call, store, _caller, terminal.Output, limit);
-        await (call.Tool switch
+        var run = call.Tool switch
         {
             // Agents ask for the version to learn which options they may use.
             _ when call.Has("version") => terminal.Output.WriteLineAsync($"Pacemaker {MonitorTool.Version}"),
@@ -93,7 +95,8 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
             "crm_resource" => new ResourceTool(call, store, _caller, terminal).RunAsync(limit),
             "cibadmin" => new CibTool(call, store, terminal).RunAsync(),
             _ => throw new UnsupportedCall(call.ToString()),
-        });
+        };
+        await run;
         return ExitCode.Success;
     }
 

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.StandIns;
 
-/// <summary>For <c>ocf doctor</c>: the calls of an installed agent that will fail under Ocf.</summary>
+/// <summary>Finds the calls in an installed resource agent that will fail under Ocf, for <c>ocf doctor</c>.</summary>
 internal static class StandInSurvey
 {
     private const string LinkRemedy = "on each node, uninstall Pacemaker's tools and run 'ocf agent link {0}'";
@@ -11,12 +11,14 @@ internal static class StandInSurvey
     public static IEnumerable<(string Kind, string Problem, string Remedy)> Of(string agent)
     {
         if (AgentName.TryParse(agent) is not { IsService: false } name) yield break;
-        // This agent's only unsupported call is for versions of dlm_controld that do not report a merge themselves.
+        // Skip the DLM's agent. It makes its one unsupported call only for versions of dlm_controld that do not report
+        // a merge themselves.
         if (agent == KernelDlm.Agent) yield break;
         var path = name.PathUnder(AgentHost.StandardRoot);
         if (ProgramFile.WhyNotRunnable(path) is not null) yield break;
         var calls = AgentSource.CallsIn(path);
-        foreach (var call in calls.Select(each => each.Unsupported()).OfType<string>().Distinct())
+        var unsupportedCalls = calls.Select(each => each.Unsupported()).OfType<string>().Distinct();
+        foreach (var call in unsupportedCalls)
             yield return (
                 "unsupported-call", $"{agent} calls '{call}', which Ocf does not support",
                 "try the agent without data that matter; 'ocf status' shows whether it reaches that call");

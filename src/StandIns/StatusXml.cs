@@ -24,10 +24,10 @@ internal static class StatusXml
         using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
         var result = Build(status, now);
         var verdict = status.Judge();
+        var findings = verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct();
         result.AddFirst(
             new XComment($" health: {verdict.Level.Word()} "),
-            verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct()
-                .Select(text => new XComment($" finding: {Printable(text)} ")));
+            findings.Select(text => new XComment($" finding: {Printable(text)} ")));
         result.Save(xml);
     }
 
@@ -40,10 +40,7 @@ internal static class StatusXml
             status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),
             Summary(status, rows, now),
             Element("nodes", status.Nodes.Select(node => Node(status, rows, node))),
-            Element("resources", rows.GroupBy(each => each.Resource.InClone?.Id ?? NameOf(each))
-                .Select(lines => lines.First().Resource.InClone is { } clone
-                    ? Clone(status, clone, lines)
-                    : Group(status, lines))),
+            BuildResources(status, rows),
             status.Attributes is { } attributes ? Attributes(attributes) : null,
             Element("node_history", failures.GroupBy(failure => failure.Instance.Node).Select(FailCounts)),
             Element("failures", failures.Select(each => Failure(each.Resource.Id, each.Instance))),
@@ -52,19 +49,34 @@ internal static class StatusXml
             Element("status", ("code", 0), ("message", "OK")));
     }
 
+    /// <summary>Builds the list of resources, with one entry for each clone, group or standalone resource.</summary>
+    private static XElement BuildResources(ClusterStatus status, IReadOnlyList<ResourceRow> rows)
+    {
+        var entries = rows.GroupBy(each => each.Resource.InClone?.Id ?? NameOf(each));
+        return Element("resources", entries.Select(lines => lines.First().Resource.InClone is { } clone
+            ? Clone(status, clone, lines)
+            : Group(status, lines)));
+    }
+
     private static XElement Summary(
         ClusterStatus status, IReadOnlyList<ResourceRow> rows, DateTimeOffset now) => Element(
         "summary",
         Element("stack", ("type", "ocf")),
-        status.Coordinator == "" ? Element("current_dc", ("present", false)) : Element(
-            "current_dc", ("present", true), ("version", status.Details.Version), ("name", status.Coordinator),
-            ("id", IdOf(status, status.Coordinator)), ("with_quorum", status.Details.IsQuorate)),
+        BuildCoordinator(status),
         Element("last_update", ("time", Words.TimeOf(now.ToUnixTimeSeconds()))),
         LastChange(status.Details),
         Element("nodes_configured", ("number", status.Nodes.Count)),
         Element(
             "resources_configured", ("number", rows.Count), ("disabled", rows.Count(row => row.Resource.IsDisabled)),
             ("blocked", rows.Count(resource => resource.IsBlocked))));
+
+    private static XElement BuildCoordinator(ClusterStatus status)
+    {
+        if (status.Coordinator == "") return Element("current_dc", ("present", false));
+        return Element(
+            "current_dc", ("present", true), ("version", status.Details.Version), ("name", status.Coordinator),
+            ("id", IdOf(status, status.Coordinator)), ("with_quorum", status.Details.IsQuorate));
+    }
 
     private static XElement Attributes(IReadOnlyList<Groups.ListedAttribute> all) => Element(
         "node_attributes", all.GroupBy(each => each.Name.Owner).Select(node => Element(
@@ -73,6 +85,7 @@ internal static class StatusXml
 
     private static XElement LastChange(StatusDetails details)
     {
+        // The author has the form user@node.
         var by = details.ChangedBy.Split('@', 2);
         return Element(
             "last_change", ("time", details.ChangedAt == 0 ? "" : Words.TimeOf(details.ChangedAt)),
@@ -110,11 +123,12 @@ internal static class StatusXml
             instances.Select(members => Group(status, members)));
     }
 
-    /// <param name="members">The members of one group, or the instances of a resource that is in no group.</param>
+    /// <summary>Builds a group's element, or returns the bare resource elements if they are in no group.</summary>
     private static object Group(ClusterStatus status, IGrouping<string, ResourceRow> members)
     {
         var lines = members.Select(member => Resource(status, member));
-        return members.First().Group == "" ? lines : Element(
+        if (members.First().Group == "") return lines;
+        return Element(
             "group", ("id", members.Key), ("number_resources", members.Count()),
             ("managed", members.All(each => each.IsManaged)),
             ("disabled", members.First().Resource.IsDisabled), lines);
@@ -131,12 +145,21 @@ internal static class StatusXml
         row.Node == "" ? null : Element("node", ("name", row.Node), ("id", IdOf(status, row.Node)), ("cached", true)));
 
     private static XElement FailCounts(IGrouping<string, (ResourceSummary Resource, InstanceSummary Instance)> node) =>
-        Element("node", ("name", node.Key), node.Select(failure => Element(
-            "resource_history", ("id", failure.Resource.Id), ("orphan", false),
-            ("migration-threshold", failure.Resource.MigrationThreshold is not 0 and var most ? most : Score.Infinity),
-            ("fail-count", failure.Instance.FailCount), Time("last-failure", failure.Instance.FailedAt))));
+        Element("node", ("name", node.Key), node.Select(failure => BuildHistory(failure.Resource, failure.Instance)));
 
-    /// <summary>A failure without an exit code, such as a timeout, has the generic one, as in Pacemaker.</summary>
+    private static XElement BuildHistory(ResourceSummary resource, InstanceSummary instance)
+    {
+        // Zero means "never", which Pacemaker writes as infinity.
+        var threshold = resource.MigrationThreshold != 0 ? resource.MigrationThreshold : Score.Infinity;
+        return Element(
+            "resource_history", ("id", resource.Id), ("orphan", false), ("migration-threshold", threshold),
+            ("fail-count", instance.FailCount), Time("last-failure", instance.FailedAt));
+    }
+
+    /// <summary>
+    /// Builds the element of a failed action. One without an exit code, such as a timeout, gets the generic error code,
+    /// as in Pacemaker.
+    /// </summary>
     private static XElement Failure(string resource, InstanceSummary failure)
     {
         var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, ExitCode: 0);
@@ -177,10 +200,15 @@ internal static class StatusXml
     private static string Printable(string text) =>
         string.Concat(text.Select(one => char.IsControl(one) || one >= '\ufffe' ? ' ' : one));
 
-    /// <param name="parts">Children, and attributes as pairs.</param>
-    private static XElement Element(string name, params object?[] parts) => new(
-        name,
-        parts.Select(part => part is (string key, { } value)
-            ? new XAttribute(key, value is string text ? Printable(text) : value)
-            : part));
+    /// <summary>
+    /// Creates an element. Each (name, value) pair in <paramref name="parts"/> becomes an attribute, and any other part
+    /// becomes content.
+    /// </summary>
+    private static XElement Element(string name, params object?[] parts) => new(name, parts.Select(ToContent));
+
+    private static object? ToContent(object? part)
+    {
+        if (part is not (string key, { } value)) return part;
+        return new XAttribute(key, value is string text ? Printable(text) : value);
+    }
 }

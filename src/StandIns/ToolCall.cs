@@ -1,8 +1,11 @@
 namespace Ocf.StandIns;
 
-/// <summary>A call of one of Pacemaker's tools, with its options under their long names.</summary>
+/// <summary>
+/// Parses the command line of one of Pacemaker's tools, and gives the stand-ins its options by their long names.
+/// </summary>
 internal sealed class ToolCall
 {
+    // The options that all tools have, in the notation of SyntaxOf.
     private const string Common = "verbose|V version|$ ";
 
     private const string AttributeOptions = "node|N|U|uname= lifetime|l= query|G|get-value update|v|attr-value= "
@@ -13,13 +16,16 @@ internal sealed class ToolCall
     // Each section that crm_mon is to include or exclude, in order.
     private readonly List<(string Option, string Section)> _sections = [];
 
-    /// <summary>Options come as <c>-n x</c>, <c>-nx</c>, <c>--name x</c>, <c>--name=x</c> and <c>-Gq</c>.</summary>
+    /// <summary>
+    /// Parses options in the forms <c>-n x</c>, <c>-nx</c>, <c>--name x</c>, <c>--name=x</c> and <c>-Gq</c>.
+    /// </summary>
     /// <exception cref="UnsupportedCall">The tool or one of the options has no stand-in.</exception>
     public ToolCall(string tool, IReadOnlyList<string> words)
     {
         Tool = tool;
         var known = (Common + SyntaxOf(tool)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        for (var rest = new Stack<string>(words.Reverse()); rest.TryPop(out var word);)
+        var rest = new Stack<string>(words.Reverse());
+        while (rest.TryPop(out var word))
         {
             if (word is ['-', _, ..]) ParseOption(word, rest, known);
             else Operands.Add(word);
@@ -54,7 +60,7 @@ internal sealed class ToolCall
         _sections is [.., ("include", "none") or ("exclude", "all"), ("include", "nodes")]
         && !Has("show-node-attributes");
 
-    /// <summary>Null if the option is not given.</summary>
+    /// <summary>An option's value: empty if it has none, and null if the option is not given.</summary>
     public string? this[string option] => _options.GetValueOrDefault(option);
 
     public bool Has(string option) => _options.ContainsKey(option);
@@ -66,7 +72,10 @@ internal sealed class ToolCall
     /// <summary>Returns the tool and its options without their values, which may be secret.</summary>
     public override string ToString() => string.Join(" --", _options.Keys.Prepend(Tool));
 
-    /// <summary>The spellings of each option. <c>=</c> marks one with a value, and <c>?</c> an optional one.</summary>
+    /// <summary>
+    /// Returns the options of a tool, separated by spaces. Each lists its spellings, separated by <c>|</c>, with the
+    /// long name first. A final <c>=</c> marks a required value, and <c>?</c> an optional one.
+    /// </summary>
     private static string SyntaxOf(string tool) => tool switch
     {
         "crm_master" => AttributeOptions + "resource|r=",
@@ -87,10 +96,18 @@ internal sealed class ToolCall
         _ => throw new UnsupportedCall(tool),
     };
 
+    /// <summary>Splits an option into its name and, if there is any, the text that is attached to it.</summary>
+    private static string[] SplitOption(string word, bool isLong)
+    {
+        if (isLong) return word[2..].Split('=', 2);
+        if (word.Length == 2) return [word[1..]];
+        return [word[1..2], word[2..]];
+    }
+
     private void ParseOption(string word, Stack<string> rest, string[] known)
     {
         var isLong = word[1] == '-';
-        var parts = isLong ? word[2..].Split('=', 2) : word.Length == 2 ? [word[1..]] : [word[1..2], word[2..]];
+        var parts = SplitOption(word, isLong);
         var option = Array.Find(known, each => each.TrimEnd('=', '?').Split('|').Contains(parts[0]))
             ?? throw new UnsupportedCall($"{Tool} {(isLong ? "--" : "-")}{parts[0]}");
         var value = parts.Length > 1 ? parts[1] : null;
@@ -103,6 +120,7 @@ internal sealed class ToolCall
                 value = rest.Pop();
                 break;
             case not ('=' or '?') when value is not null:
+                // The option has no value, so parse the attached text next. In -Gq, it is the option -q.
                 rest.Push(isLong ? value : "-" + value);
                 break;
         }

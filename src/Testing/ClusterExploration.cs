@@ -3,10 +3,14 @@ using Ocf.Sim;
 
 namespace Ocf.Testing;
 
-/// <summary>Searches the seeds of a scenario in their order, up to the first run that does not hold.</summary>
+/// <summary>
+/// Implements <see cref="ClusterTest.Explore"/>: searches the seeds of a scenario in order, and stops at the first seed
+/// with a run that fails or is undecided.
+/// </summary>
 /// <remarks>The trace of that run is written to the folder.</remarks>
 internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy search, string folder)
 {
+    // The ids of the "sometimes" claims that have not yet come true in any run.
     private readonly List<string> _unseen =
         [.. from claim in scenario.Expect.Claims where claim.Kind == ClaimKind.Sometimes select claim.Id];
 
@@ -31,9 +35,9 @@ internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy sear
             if (failed is not null) throw TraceText.Of(scenario, failed, Write(failed));
         }
 
-        return _unseen is [var unseen, ..]
-            ? throw new ClusterTestException($"{scenario.Name}: '{unseen}' came true in no run", seed: null)
-            : new ExplorationResult(_runs, isExhausted);
+        if (_unseen is [var unseen, ..])
+            throw new ClusterTestException($"{scenario.Name}: '{unseen}' came true in no run", seed: null);
+        return new ExplorationResult(_runs, isExhausted);
     }
 
     private string Write(RunTrace trace)

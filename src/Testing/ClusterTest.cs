@@ -5,14 +5,15 @@ using Ocf.Sim.Coyote;
 namespace Ocf.Testing;
 
 /// <summary>
-/// Runs your own components on simulated clusters, from any test framework. A run is a pure function of the program,
-/// the scenario and the seed: a test that fails once fails always, and says with which seed.
+/// Runs your own components on simulated clusters, from any test framework. A run depends only on the program, the
+/// scenario and the seed, so a failure is always reproducible. The failure message names the seed.
 /// </summary>
 public sealed class ClusterTest
 {
     private readonly Testbed _testbed;
     private readonly TestbedSlice? _programs;
 
+    /// <summary>Creates a test whose nodes run the given components.</summary>
     /// <param name="components">
     /// Components that every node of every scenario runs in addition to Ocf's own. Each also brings its extensions for
     /// scenarios.
@@ -31,17 +32,21 @@ public sealed class ClusterTest
     /// <summary>Called for each run of a seed sweep.</summary>
     internal Action<Scenario, RunResult>? OnRun { get; init; }
 
-    /// <summary>Where the smallest failing scenario, or a trace, is written; one file for each name.</summary>
+    /// <summary>
+    /// The folder that receives the smallest failing scenario, or a trace. Files are named after the scenario.
+    /// </summary>
     public string FailureFolder { get; init; } = Path.Combine(AppContext.BaseDirectory, "failures");
 
     /// <summary>How <see cref="Explore"/> searches: by default 100 runs of each seed, by Coyote's portfolio.</summary>
     public CoyoteSearch Search { get; init; } = new(Reordering.DefaultSlot);
 
     /// <summary>Runs a scenario with all its seeds, on all processors.</summary>
-    /// <param name="scenario">The text of the file: <c>docs/reference/scenarios.md</c> explains it.</param>
-    /// <exception cref="ScenarioException">The scenario cannot be read. The message has place and remedy.</exception>
+    /// <param name="scenario">The text of a scenario file. See <c>docs/reference/scenarios.md</c>.</param>
+    /// <exception cref="ScenarioException">
+    /// The scenario cannot be read. The message says where the error is, and how to fix it.
+    /// </exception>
     /// <exception cref="ClusterTestException">
-    /// A claim of the scenario, or a promise of a component, does not hold. The message has the causes, and the
+    /// A claim of the scenario, or an invariant of a component, does not hold. The message has the causes, and the
     /// smallest scenario that still fails.
     /// </exception>
     public void Run(string scenario) => Run(ScenarioReader.Read(scenario, "the scenario", _testbed));
@@ -51,8 +56,8 @@ public sealed class ClusterTest
     public void RunFile(string path) => Run(ScenarioReader.Read(File.ReadAllBytes(path), path, _testbed));
 
     /// <summary>
-    /// Has Coyote explore each seed of a scenario: the order of racing inputs, and the faults of a
-    /// <c>fault-budget</c>. Claims and invariants are judged as in <see cref="Run(string)"/>, and limits are not.
+    /// Lets Coyote explore each seed of a scenario: the order of racing inputs, and the faults of a
+    /// <c>fault-budget</c>. Claims and invariants are checked as in <see cref="Run(string)"/>, but limits are not.
     /// </summary>
     /// <exception cref="ScenarioException">The scenario cannot be read.</exception>
     /// <exception cref="ClusterTestException">
@@ -64,7 +69,7 @@ public sealed class ClusterTest
     /// <summary>Replays the run that a trace file records, on the calling thread and without Coyote.</summary>
     /// <exception cref="ClusterTestException">The run fails again.</exception>
     /// <exception cref="DivergedException">The code has changed, so that this run no longer exists.</exception>
-    /// <exception cref="TraceFault">The file is no trace, or is damaged.</exception>
+    /// <exception cref="TraceFault">The file is not a trace, or is damaged.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public void Replay(string path)
     {
@@ -82,18 +87,15 @@ public sealed class ClusterTest
     private Scenario Checked(ReadResult<Scenario> read)
     {
         var scenario = read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
-        return _programs is null
-            ? scenario
-            : scenario with
-            {
-                Expect = scenario.Expect with { Promises = [.. scenario.Expect.Promises.Union(_programs.Promises)] },
-            };
+        if (_programs is null) return scenario;
+        var expect = scenario.Expect with { Promises = [.. scenario.Expect.Promises.Union(_programs.Promises)] };
+        return scenario with { Expect = expect };
     }
 
     private void Run(ReadResult<Scenario> read)
     {
         var scenario = Checked(read);
-        // One failing run is enough to say what is wrong.
+        // Start no further seed after a failure, because one failing run is enough to show what is wrong.
         var hasFailed = false;
         var sweep = SeedSweep.Run(
             scenario,
@@ -120,11 +122,11 @@ public sealed class ExplorationResult
     /// <summary>The number of runs, over all seeds.</summary>
     public long Runs { get; }
 
-    /// <summary>A depth-first search has tried every schedule in its bounds, for each seed.</summary>
+    /// <summary>Whether a depth-first search has tried every schedule within its bounds, for each seed.</summary>
     public bool IsExhausted { get; }
 }
 
-/// <summary>A scenario that cannot be read.</summary>
+/// <summary>Thrown when a scenario cannot be read.</summary>
 public sealed class ScenarioException(string message) : FormatException(message);
 
 /// <summary>Thrown when a claim or invariant of a test does not hold.</summary>

@@ -21,11 +21,15 @@ internal static class FailureText
     /// </summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
 
+    /// <summary>
+    /// Builds the exception for a sweep that did not hold. If a run has failed, it describes the smallest scenario that
+    /// still fails. Otherwise it lists the claims that never came true, the exceeded limits, and the undecided claims.
+    /// </summary>
     public static ClusterTestException Of(Scenario scenario, SweepResult sweep, string folder)
     {
         var failed = sweep.Bug ?? sweep.Failures.FirstOrDefault(run => run.Verdict == Verdict.Failed);
         if (failed is not null && Shrink(scenario, failed.Seed) is { } smallest)
-            return new ClusterTestException(Of(scenario, failed, smallest, folder), failed.Seed);
+            return new ClusterTestException(FormatMessage(scenario, failed, smallest, folder), failed.Seed);
         var lines = sweep.NeverSeen.Select(claim => $"'{claim.Id}' came true in no run")
             .Concat(sweep.Limits.Where(limit => limit.Verdict != Verdict.Held).Select(limit => $"{limit.Explanation}"))
             .Concat(sweep.Failures.SelectMany(Open));
@@ -33,6 +37,7 @@ internal static class FailureText
         return new ClusterTestException($"{scenario.Name}: {string.Join('\n', lines)}", seed);
     }
 
+    /// <summary>Lists the undecided claims of a run, and what its nodes were waiting for at the end.</summary>
     public static IEnumerable<string> Open(RunResult run) =>
         run.Undecided.Select(open => $"'{open.Id}' is not decided with seed {run.Seed}: {open.Why}")
             .Concat(run.DescribeWaits(run.VirtualTime).Select(line => $"  {line}"));
@@ -44,8 +49,9 @@ internal static class FailureText
         return Shrinker.Shrink(scenario, seed, options: null, budget);
     }
 
-    private static string Of(Scenario scenario, RunResult failed, ShrinkResult smallest, string folder)
+    private static string FormatMessage(Scenario scenario, RunResult failed, ShrinkResult smallest, string folder)
     {
+        // Mention the original failure too, if shrinking has changed it.
         var first = Failure.FirstOf(failed)?.Explanation;
         var original = first == smallest.Failure.Explanation ? "" : $" That run has failed with: {first}";
         Directory.CreateDirectory(folder);
@@ -63,6 +69,10 @@ internal static class FailureText
             """;
     }
 
+    /// <summary>
+    /// Runs the smallest scenario again and writes its timeline to a file. Returns the causes of the failure, followed
+    /// by the end of the timeline.
+    /// </summary>
     private static IEnumerable<string> CausesIn(ShrinkResult smallest, Testbed? testbed, string timelinePath)
     {
         if (ScenarioReader.Read(smallest.Text, "smallest", testbed).Value is not { } scenario) return [];
@@ -100,6 +110,7 @@ internal static class FailureText
         }
 
         foreach (var fault in why.Faults) yield return $"  in force since {Seconds(fault.Since)} s: {fault.Text}";
+        // If the run ended with an exception, show the top of its stack trace.
         foreach (var line in run.Bug.Split('\n').Skip(1).Take(ShownFrames)) yield return line;
 
         if (failure.Kind != FailureKind.Liveness) yield break;

@@ -19,6 +19,8 @@ internal sealed class ApplicationProcess
 
     private readonly ApplicationRun _run;
     private readonly SimNode _node;
+
+    // The machine's power generation when this process started. The process has ended once it differs.
     private readonly int _powerGeneration;
     private readonly List<ClientBridge> _bridges = [];
     private readonly Queue<Action> _inputs = new();
@@ -51,6 +53,7 @@ internal sealed class ApplicationProcess
         _ = RunAsync(entryPoint, new ApplicationNode(this, cluster, new SimulatedStore(this, store), random));
     });
 
+    /// <summary>Queues an input for the next <see cref="Advance"/>. Drops it if the process has ended.</summary>
     public void Post(Action input)
     {
         if (!HasEnded) _inputs.Enqueue(input);
@@ -62,12 +65,14 @@ internal sealed class ApplicationProcess
         if (_node.IsFrozen) return;
         while (_inputs.TryDequeue(out var input)) Run(input);
         if (_bridges.Exists(static bridge => bridge.CanDeliver))
+            // Deliver the answers, and drop the bridges whose connections have closed.
             Run(() => _bridges.RemoveAll(static bridge => !bridge.DeliverAnswers()));
     }
 
     /// <inheritdoc cref="SerialPool.IsTurnOf"/>
     public bool MayAct() => _run.Pool.IsTurnOf(this);
 
+    /// <summary>Adds an event of this node to the run's timeline.</summary>
     public void Report(string kind, string sentence) => _run.World.Report(_node.Id, new Told(kind, sentence));
 
     public void Fail(Exception fault) => _run.Fail($"{NodeName} throws ", fault);
@@ -86,6 +91,7 @@ internal sealed class ApplicationProcess
         }
     }
 
+    /// <summary>Runs the application's code for one input, and then schedules the requests that it wrote.</summary>
     private void Run(Action input)
     {
         _run.Pool.Run(this, input);

@@ -36,10 +36,10 @@ internal sealed class ApplicationRun
 
     public Codec Codec { get; }
 
-    /// <summary>The first exception or broken assertion, as a sentence.</summary>
+    /// <summary>Describes the first exception or failed assertion; null if there was none.</summary>
     public string? FailureMessage { get; private set; }
 
-    /// <summary>The exception of that offence.</summary>
+    /// <summary>The exception that <see cref="FailureMessage"/> describes.</summary>
     public Exception? Fault { get; private set; }
 
     /// <summary>
@@ -56,6 +56,7 @@ internal sealed class ApplicationRun
         }
     }
 
+    /// <summary>Records the first failure of the run, and ignores later ones.</summary>
     /// <param name="subject">The text that precedes the exception's description in the failure message.</param>
     /// <param name="fault">What the application or its assertions have thrown.</param>
     public void Fail(string subject, Exception fault)
@@ -63,6 +64,7 @@ internal sealed class ApplicationRun
         if (FailureMessage is not null) return;
         FailureMessage = subject + Describe(fault);
         Fault = fault;
+        // Make the simulator's checkers look at the scenario again, so that they see the failure.
         World.Truth.Changed |= Aspect.Scenario;
     }
 
@@ -88,6 +90,7 @@ internal sealed class ApplicationRun
         if (FailureMessage is null && Judge(_application.CheckAlways) is { } fault) Fail(subject: "", fault);
     }
 
+    /// <summary>Runs assertions on the store's history. Returns what they throw, or null if they hold.</summary>
     private Exception? Judge(Action<StoreHistory> assertions)
     {
         try

@@ -4,8 +4,8 @@ using Ocf.Sim;
 namespace Ocf.Testing;
 
 /// <summary>
-/// Adds an application and its invariants to the testbed. Runs execute one at a time, because they all share the thread
-/// pool.
+/// Plugs an application under test into the testbed: starts it in each run, and checks its assertions as two
+/// invariants. Runs execute one at a time, because they all share the thread pool.
 /// </summary>
 internal sealed class ApplicationSlice(Func<ISimulatedApplication> create, SerialPool pool) : IProgramSource
 {
@@ -38,6 +38,7 @@ internal sealed class ApplicationSlice(Func<ISimulatedApplication> create, Seria
     /// </summary>
     public string? FindMissing() => _current?.FindMissing();
 
+    /// <summary>Creates the application for a new run. Returns the action to call after each simulated event.</summary>
     public Action Begin(World world, Script script, ulong seed)
     {
         Seed = seed;

@@ -9,7 +9,9 @@ namespace Ocf.Testing;
 /// virtual, and a run depends only on the program, the scenario and the seed. Each call starts a worker process,
 /// because the simulator needs a thread pool of its own.
 /// </summary>
-/// <typeparam name="TApplication">It must be in the test's assembly, or in one that this references.</typeparam>
+/// <typeparam name="TApplication">
+/// The application to test. It must be in the test's assembly, or in one that the test references.
+/// </typeparam>
 public sealed class ApplicationTest<TApplication>
     where TApplication : ISimulatedApplication, new()
 {
@@ -24,7 +26,8 @@ public sealed class ApplicationTest<TApplication>
     {
         var report = RunText(ApplicationWorker.Run, scenario);
         // Repeat the first run in a second process, because some things, such as string hash codes, differ only there.
-        if (RunText(ApplicationWorker.First, scenario).FirstHash != report.FirstHash)
+        var secondReport = RunText(ApplicationWorker.First, scenario);
+        if (secondReport.FirstHash != report.FirstHash)
             throw new ClusterTestException(NondeterminismException.NotPortable, seed: null);
         return new ApplicationResult(report);
     }
@@ -32,9 +35,9 @@ public sealed class ApplicationTest<TApplication>
     /// <inheritdoc cref="ClusterTest.RunFile"/>
     public ApplicationResult RunFile(string path) => Run(File.ReadAllText(path));
 
-    /// <summary>Has Coyote choose the order of racing inputs, and the faults of a <c>fault-budget</c>.</summary>
-    /// <param name="scenario">The text of the file.</param>
-    /// <param name="iterations">The most runs of each seed.</param>
+    /// <summary>Lets Coyote choose the order of racing inputs, and the faults of a <c>fault-budget</c>.</summary>
+    /// <param name="scenario">The text of the scenario file.</param>
+    /// <param name="iterations">The maximum number of runs for each seed.</param>
     /// <exception cref="ScenarioException">The scenario cannot be read.</exception>
     /// <exception cref="ClusterTestException">A run fails. The message names its trace.</exception>
     public ExplorationResult Explore(string scenario, int iterations = 100)
@@ -46,7 +49,7 @@ public sealed class ApplicationTest<TApplication>
 
     /// <summary>Replays the run that a trace file records.</summary>
     /// <exception cref="ClusterTestException">The run fails again.</exception>
-    /// <exception cref="ScenarioException">The file is no trace of this code.</exception>
+    /// <exception cref="ScenarioException">The file is not a trace, or does not match the current code.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public void Replay(string path) => RunInput(ApplicationWorker.Replay, File.ReadAllBytes(path));
 
@@ -62,15 +65,18 @@ public sealed class ApplicationTest<TApplication>
             .Prepend(Path.ChangeExtension(tests, ".deps.json"));
         var dependencies = candidates.FirstOrDefault(file => File.Exists(RuntimeConfigOf(file)))
             ?? throw new InvalidOperationException($"{folder} has no runtimeconfig.json; build the tests as a program");
+        // The runtime's directory is ROOT/shared/Microsoft.NETCore.App/VERSION, and the dotnet host is in ROOT.
         var root = Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..");
+        var host = Path.GetFullPath(Path.Combine(root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
         return
         [
-            Path.GetFullPath(Path.Combine(root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet")), "exec",
-            "--runtimeconfig", RuntimeConfigOf(dependencies), "--depsfile", dependencies,
-            typeof(ApplicationWorker).Assembly.Location, typeof(TApplication).Assembly.GetName().Name ?? "",
+            host, "exec", "--runtimeconfig", RuntimeConfigOf(dependencies), "--depsfile", dependencies,
+            typeof(ApplicationWorker).Assembly.Location,
+            typeof(TApplication).Assembly.GetName().Name ?? "",
             typeof(TApplication).FullName ?? "",
         ];
 
+        // Turns NAME.deps.json into NAME.runtimeconfig.json.
         static string RuntimeConfigOf(string file) =>
             Path.ChangeExtension(Path.ChangeExtension(file, null), ".runtimeconfig.json");
     }
@@ -78,6 +84,7 @@ public sealed class ApplicationTest<TApplication>
     private WorkerReport RunText(string command, string scenario) =>
         RunInput(command, System.Text.Encoding.UTF8.GetBytes(scenario));
 
+    /// <summary>Runs a worker on a scenario or trace, and throws if its report contains a failure.</summary>
     private WorkerReport RunInput(string command, byte[] input)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-application-");
@@ -86,7 +93,8 @@ public sealed class ApplicationTest<TApplication>
             var inputFile = Path.Combine(folder.FullName, "scenario");
             File.WriteAllBytes(inputFile, input);
             var report = RunWorker(command, inputFile, Path.Combine(folder.FullName, "report"));
-            if (report.Failure?.Replace(inputFile, "the scenario") is not { } failure) return report;
+            if (report.Failure is null) return report;
+            var failure = report.Failure.Replace(inputFile, "the scenario");
             if (report.IsBadInput) throw new ScenarioException(failure);
             var again = command == ApplicationWorker.Run ? ApplicationWorker.Run : ApplicationWorker.Replay;
             var words = WorkerCommand().Select(word => word.Contains(' ') ? $"\"{word}\"" : word);
@@ -109,7 +117,10 @@ public sealed class ApplicationTest<TApplication>
         using var worker = Process.Start(start) ?? throw new InvalidOperationException($"{words[0]} does not start");
         var errors = worker.StandardError.ReadToEnd();
         worker.WaitForExit();
-        return (File.Exists(reportFile) ? JsonSerializer.Deserialize<WorkerReport>(File.ReadAllText(reportFile)) : null)
+        var report = File.Exists(reportFile)
+            ? JsonSerializer.Deserialize<WorkerReport>(File.ReadAllText(reportFile))
+            : null;
+        return report
             ?? throw new InvalidOperationException($"the worker process has ended with {worker.ExitCode}:\n{errors}");
     }
 }

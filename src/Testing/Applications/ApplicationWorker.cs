@@ -16,7 +16,7 @@ internal static class ApplicationWorker
     public const string Run = "run";
     public const string Replay = "replay";
 
-    /// <summary>Makes only the first run, to compare its hash with that of another process.</summary>
+    /// <summary>The command that performs only the first run, to compare its hash with another process's.</summary>
     public const string First = "first";
 
     /// <summary>The prefix of the explore command, which is followed by the number of iterations.</summary>
@@ -25,12 +25,14 @@ internal static class ApplicationWorker
     /// <summary>One run in this many is executed twice, to check that it is deterministic.</summary>
     private const int RepeatInterval = 50;
 
+    private const int UsageExitCode = 64;
+
     private static int Main(string[] arguments)
     {
         if (arguments is not [var assembly, var typeName, var command, var input, var folder, .. var reportFile])
         {
             Console.Error.WriteLine("usage: Ocf.Testing.dll ASSEMBLY TYPE run|replay|explore=N FILE FOLDER [REPORT]");
-            return 64;
+            return UsageExitCode;
         }
 
         var type = Assembly.Load(assembly).GetType(typeName, throwOnError: true);
@@ -49,6 +51,7 @@ internal static class ApplicationWorker
             ? application
             : throw new ArgumentException($"{type} is no {nameof(ISimulatedApplication)}", nameof(type));
 
+    /// <summary>Executes the command, and turns each expected kind of failure into a report.</summary>
     private static WorkerReport TryRun(
         ApplicationSlice application, SerialPool pool, string command, string input, string folder)
     {
@@ -61,7 +64,7 @@ internal static class ApplicationWorker
         }
         catch (ClusterTestException failure)
         {
-            // The last run was the one that the message describes.
+            // The application's latest exception belongs to this failure, because the failing run was executed last.
             var place = application.Fault?.StackTrace is { } stack ? $"\nThe exception was thrown\n{stack}\n" : "";
             return new WorkerReport { Failure = failure.Message + place, Seed = failure.Seed };
         }
@@ -115,6 +118,7 @@ internal static class ApplicationWorker
         var scenario = test.Read(text);
         var first = ScenarioRunner.Run(scenario, scenario.Seeds.All().First());
         EnsureFinished(application, scenario, first);
+        // Called only for its determinism check, which always repeats the first run of a report.
         Add(new WorkerReport(), scenario, first);
         pool.AllowsRealTimers = true;
         var explored = ThreadPerTask.Run(() => test.Explore(text));
@@ -156,9 +160,10 @@ internal static class ApplicationWorker
 /// <summary>The result that the worker process reports to the test that started it.</summary>
 internal sealed record WorkerReport
 {
-    /// <summary>Null if everything has held.</summary>
+    /// <summary>The failure message; null if every claim and invariant has held.</summary>
     public string? Failure { get; init; }
 
+    /// <summary>Whether the failure is a scenario or trace that cannot be used, and not a failed run.</summary>
     public bool IsBadInput { get; init; }
 
     public ulong? Seed { get; init; }
@@ -169,7 +174,9 @@ internal sealed record WorkerReport
 
     public TimeSpan VirtualTime { get; init; }
 
+    /// <summary>The combined trace hash of all runs.</summary>
     public ulong Hash { get; init; }
 
+    /// <summary>The trace hash of the first run alone.</summary>
     public ulong FirstHash { get; init; }
 }

@@ -2,7 +2,10 @@ using Ocf.Sim;
 
 namespace Ocf.Testing;
 
-/// <summary>The clock of a simulated machine, with its drift and its jumps, for its application.</summary>
+/// <summary>
+/// The <see cref="TimeProvider"/> of a simulated application. It follows the clock of its machine, including that
+/// clock's drift and jumps, and runs timers in virtual time.
+/// </summary>
 internal sealed class MachineClock(ApplicationProcess process, World world, Script script, NodeClock clock)
     : TimeProvider
 {
@@ -25,6 +28,10 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Scri
         return timer;
     }
 
+    /// <summary>
+    /// Schedules a timer to fire when the machine's clock reads <paramref name="due"/>. Schedules it again if the clock
+    /// is not there yet by then, as when it is frozen.
+    /// </summary>
     private void Schedule(VirtualTimer timer, long version, long due)
     {
         var delay = clock.IsFrozen ? FrozenInterval : clock.WhenShows(due) - world.Simulation.Now;

@@ -11,6 +11,7 @@ namespace Ocf.Testing;
 /// </summary>
 internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
 {
+    // The application fails if its thread is blocked at this many checks in a row, or is still running after this many.
     private const int MaxBlockedChecks = 4;
     private const int MaxBusyChecks = 60;
 
@@ -41,10 +42,19 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
     /// <summary>The application whose input is being handled; null while the simulator runs.</summary>
     public ApplicationProcess? Current { get; private set; }
 
+    /// <summary>Turns off the check for system timers, because Coyote starts some of its own.</summary>
     public bool AllowsRealTimers { get; set; }
 
-    private ApplicationProcess Running => Current
-        ?? throw new InvalidOperationException(_violation = NondeterminismException.ForeignThread);
+    /// <summary>Like <see cref="Current"/>, but records a violation and throws if no input is being handled.</summary>
+    private ApplicationProcess Running
+    {
+        get
+        {
+            if (Current is { } process) return process;
+            _violation = NondeterminismException.ForeignThread;
+            throw new InvalidOperationException(NondeterminismException.ForeignThread);
+        }
+    }
 
     public void Dispose() => _empty.Dispose();
 
@@ -84,6 +94,7 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
         }
         finally
         {
+            // Queue this item again behind the work that the input has caused, until none is left.
             if (ThreadPool.PendingWorkItemCount > 0) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
             else _empty.Release();
         }

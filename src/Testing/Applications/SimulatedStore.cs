@@ -34,8 +34,10 @@ public sealed class SimulatedStore
         return SendAsync("write", key, token, _ => value, cancellation);
     }
 
-    /// <summary>Sets a key only if it has the expected value, or none if that is null.</summary>
-    /// <returns>Whether it had that value.</returns>
+    /// <summary>
+    /// Sets a key only if it has the expected value. A null <paramref name="expected"/> means that it must have none.
+    /// </summary>
+    /// <returns>Whether the key had the expected value, and so was set.</returns>
     public async Task<bool> CompareAndSetAsync(
         string key, string? expected, string value, ulong? token = null, CancellationToken cancellation = default)
     {
@@ -45,14 +47,18 @@ public sealed class SimulatedStore
         return found == expected;
     }
 
-    /// <summary>Adds to the number under a key, which begins at zero.</summary>
-    /// <exception cref="FormatException">The key has a value that is no number.</exception>
+    /// <summary>Adds an amount to the number stored under a key. A missing key counts as zero.</summary>
+    /// <exception cref="FormatException">The key's value is not a number.</exception>
     public Task AddAsync(string key, long amount, ulong? token = null, CancellationToken cancellation = default) =>
         SendAsync("add", key, token, old => Sum(old, amount), cancellation);
 
     private static string Sum(string? number, long amount) =>
         (long.Parse(number ?? "0", CultureInfo.InvariantCulture) + amount).ToString(CultureInfo.InvariantCulture);
 
+    /// <summary>
+    /// Sends an operation, and returns the key's previous value. <paramref name="change"/> computes the new value from
+    /// that one, or returns null to leave it unchanged.
+    /// </summary>
     private Task<string?> SendAsync(
         string verb, string key, ulong? token, Func<string?, string?> change, CancellationToken cancellation)
     {
@@ -91,7 +97,10 @@ public sealed record StoreOptions
     } = 0.01;
 }
 
-/// <summary>What a <see cref="SimulatedStore"/> really contains, whatever its clients were told.</summary>
+/// <summary>
+/// The true contents and writes of a <see cref="SimulatedStore"/>, for assertions. It includes writes whose replies
+/// were lost.
+/// </summary>
 public sealed class StoreHistory
 {
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);

@@ -32,12 +32,14 @@ internal sealed class StoreServer(World world, Script script, StoreOptions optio
 
     public void Send(StoreRequest request)
     {
+        // One draw decides both kinds of loss: half of the lost operations lose the request, and half the reply.
         var luck = random.NextDouble();
         var isLost = luck < options.LossRate;
         if (isLost)
             script.After(
                 Timeout, () => Answer(request, found: null, new TimeoutException($"the {request} has timed out")));
-        if (luck < options.LossRate / 2) request.Sender.Report("store", $"sends a {request}, which is lost");
+        var isRequestLost = luck < options.LossRate / 2;
+        if (isRequestLost) request.Sender.Report("store", $"sends a {request}, which is lost");
         else script.After(DrawDelay(), () => Serve(request, losesReply: isLost));
     }
 

@@ -1,8 +1,8 @@
 namespace Ocf.Testing;
 
 /// <summary>
-/// Keeps the tasks of Coyote's engine off the thread pool. The engine blocks in its task for a whole search, and the
-/// application needs the only worker.
+/// A task scheduler that runs each task on a new thread, to keep Coyote's engine off the thread pool. The engine blocks
+/// in its task for a whole search, and the application needs the pool's only worker.
 /// </summary>
 internal sealed class ThreadPerTask : TaskScheduler
 {

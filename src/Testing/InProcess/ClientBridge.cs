@@ -31,7 +31,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
 
     public object Owner => owner;
 
-    /// <param name="ask">Null for bytes that the node cannot read.</param>
+    /// <summary>Queues a request for <see cref="Exchange"/>. Null stands for bytes that cannot be decoded.</summary>
     public void OnAsked(ClientAsk? ask) => _asks.Enqueue(ask);
 
     public void OnClientGone() => _hasClientGone = true;
@@ -45,6 +45,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     /// <returns>An action that delivers the requests to the node, or null if there is nothing to deliver.</returns>
     public Action? ReadRequests(Codec codec)
     {
+        // True only the first time that the end of the connection is noticed.
         var isGone = !_hasClientGone && End.HasEnded;
         if (End.Unread == 0 && !isGone) return null;
         var asks = new List<ClientAsk?>();
@@ -58,7 +59,7 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
         };
     }
 
-    /// <returns>False if the connection is over.</returns>
+    /// <summary>Passes the node's answers to the client. Returns false if the connection has ended.</summary>
     public bool DeliverAnswers()
     {
         WriteAnswers();
@@ -67,8 +68,9 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
         return false;
     }
 
-    /// <summary>Passes requests and answers on.</summary>
-    /// <returns>False if the connection is over.</returns>
+    /// <summary>
+    /// Passes queued requests to the node, and its answers to the client. Returns false if the connection has ended.
+    /// </summary>
     public bool Exchange()
     {
         // A frozen node must not even refuse a request, because the client would conclude that it is alive.

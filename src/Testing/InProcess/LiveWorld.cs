@@ -9,8 +9,8 @@ using Ocf.Sim;
 namespace Ocf.Testing;
 
 /// <summary>
-/// Runs a simulated world at the pace of the machine's clock, for clients that have real threads and timers. Any thread
-/// may call it. No code of a client runs under its lock.
+/// Runs a simulated world in real time on a background thread, for <see cref="TestCluster"/>, whose clients have real
+/// threads and timers. It is thread-safe, and no client code runs under its lock.
 /// </summary>
 internal sealed class LiveWorld : IDisposable
 {
@@ -29,7 +29,7 @@ internal sealed class LiveWorld : IDisposable
     private bool _isDisposed;
 
     /// <param name="world">A world that has not been started yet.</param>
-    /// <param name="headStart">This time passes at once, before any client can connect.</param>
+    /// <param name="headStart">The virtual time that is simulated at once, before any client can connect.</param>
     public LiveWorld(World world, TimeSpan headStart)
     {
         _world = world;
@@ -69,6 +69,7 @@ internal sealed class LiveWorld : IDisposable
         }
     }
 
+    /// <summary>Breaks all the connections of one client.</summary>
     public void Drop(object owner) => Change(_ =>
     {
         foreach (var bridge in _bridges.Where(each => each.Owner == owner)) bridge.End.Break();
@@ -162,7 +163,9 @@ internal sealed class LiveWorld : IDisposable
                     Exchange();
                     RunFor(passed);
                     Exchange();
-                    var idle = Math.Min(_world.Simulation.NextTime - _world.Simulation.Now ?? MaxStride, MaxStride / 2);
+                    // Sleep until the next simulated event, but for at most half a step.
+                    var untilNextEvent = _world.Simulation.NextTime - _world.Simulation.Now;
+                    var idle = Math.Min(untilNextEvent ?? MaxStride, MaxStride / 2);
                     Monitor.Wait(_gate, (int)Math.Max(1, idle / TimeSpan.TicksPerMillisecond));
                 }
             }
@@ -176,6 +179,7 @@ internal sealed class LiveWorld : IDisposable
         }
     }
 
+    /// <summary>Passes requests and answers over every connection, and drops the connections that have ended.</summary>
     private void Exchange() => _bridges.RemoveAll(bridge => !bridge.Exchange());
 
     private void RunFor(long ticks)

@@ -4,7 +4,10 @@ using Ocf.Hosting;
 
 namespace Ocf.Testing;
 
-/// <summary>One end of a connection in memory. It fails as a Unix socket does, but a write never waits.</summary>
+/// <summary>
+/// One end of an in-memory connection between a client and a simulated node. It fails as a Unix socket does, but a
+/// write never waits.
+/// </summary>
 internal sealed class MemoryTransport : ITransport
 {
     private readonly object _gate;
@@ -14,7 +17,7 @@ internal sealed class MemoryTransport : ITransport
     private Action? _onReadable;
     private bool _isEnded;
 
-    /// <summary>Makes both ends.</summary>
+    /// <summary>Creates a connection. Its other end is <see cref="Peer"/>.</summary>
     public MemoryTransport()
     {
         _gate = new object();
@@ -59,7 +62,9 @@ internal sealed class MemoryTransport : ITransport
     public bool Poll(int microseconds)
     {
         ObjectDisposedException.ThrowIf(IsDisposed, this);
-        if (microseconds is < 0 or >= 1000) Arrival()?.Wait(microseconds < 0 ? Timeout.Infinite : microseconds / 1000);
+        // A negative timeout waits forever, and one below a millisecond does not wait.
+        if (microseconds < 0) Arrival()?.Wait(Timeout.Infinite);
+        else if (microseconds >= 1000) Arrival()?.Wait(microseconds / 1000);
         lock (_gate) return IsReadable;
     }
 
@@ -88,14 +93,14 @@ internal sealed class MemoryTransport : ITransport
         }
     }
 
-    /// <summary>The next request without its header, if all of it has come.</summary>
+    /// <summary>Returns the next request without its header, or null if it has not arrived completely.</summary>
     public byte[]? TryReadFrame()
     {
         lock (_gate)
         {
             const int header = ClientFrames.HeaderLength;
             if (_incoming.Count < header) return null;
-            // The node cannot read a request that is too long.
+            // If the request is too long, discard the input and return an empty frame, which the node cannot decode.
             if (ClientFrames.LengthOf([.. _incoming[..header]], ClientFrames.MaxAsk) is not { } length)
             {
                 _incoming.Clear();
@@ -109,7 +114,7 @@ internal sealed class MemoryTransport : ITransport
         }
     }
 
-    /// <exception cref="IOException">The connection has ended before.</exception>
+    /// <exception cref="IOException">The connection ended before that many bytes arrived.</exception>
     public async ValueTask<byte[]> ReadExactlyAsync(int length)
     {
         var bytes = new byte[length];
@@ -118,10 +123,12 @@ internal sealed class MemoryTransport : ITransport
         return bytes;
     }
 
-    public ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation) =>
-        cancellation.IsCancellationRequested ? ValueTask.FromCanceled(cancellation)
-        : TryWrite(bytes.Span) ? ValueTask.CompletedTask
-        : ValueTask.FromException(new IOException("the connection has ended"));
+    public ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
+    {
+        if (cancellation.IsCancellationRequested) return ValueTask.FromCanceled(cancellation);
+        if (TryWrite(bytes.Span)) return ValueTask.CompletedTask;
+        return ValueTask.FromException(new IOException("the connection has ended"));
+    }
 
     public Task WriteAsync(IList<ArraySegment<byte>> buffers) => TryWrite([.. buffers.SelectMany(buffer => buffer)])
         ? Task.CompletedTask
@@ -153,7 +160,8 @@ internal sealed class MemoryTransport : ITransport
         lock (_gate)
         {
             IsDisposed |= disposes;
-            _isEnded = _peer._isEnded = true;
+            _isEnded = true;
+            _peer._isEnded = true;
             Wake();
             _peer.Wake();
         }
@@ -163,7 +171,11 @@ internal sealed class MemoryTransport : ITransport
     private Task? Arrival()
     {
         lock (_gate)
-            return IsReadable ? null : (_arrival ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+        {
+            if (IsReadable) return null;
+            _arrival ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            return _arrival.Task;
+        }
     }
 
     private void Wake()

@@ -14,12 +14,13 @@ namespace Ocf.Testing;
 /// call it.
 /// </summary>
 /// <remarks>
-/// A fault begins at once, but nodes and clients need their usual time to notice it. So await its effect, such as
+/// A fault begins at once, but nodes and clients need their normal time to notice it. So await its effect, such as
 /// <see cref="IHold.Lost"/>, or <see cref="SettleAsync"/>.
 /// </remarks>
 public sealed class TestCluster : IDisposable
 {
     private const int MaxNodes = 16;
+    private const int SettleTimeoutInTokens = 200;
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan BootTime = TimeSpan.FromMilliseconds(100);
@@ -35,8 +36,8 @@ public sealed class TestCluster : IDisposable
     }
 
     /// <summary>
-    /// Starts the nodes <c>n1</c>, <c>n2</c> and so on, with a token of 250 ms and without fencing. They have quorum
-    /// when it returns.
+    /// Starts the nodes <c>n1</c>, <c>n2</c> and so on, with a token timeout of 250 ms and without fencing. They have
+    /// quorum when the constructor returns.
     /// </summary>
     /// <param name="nodes">From 1 to 16.</param>
     public TestCluster(int nodes)
@@ -45,8 +46,10 @@ public sealed class TestCluster : IDisposable
     }
 
     /// <summary>Starts a cluster with other names, timeouts, fencing or resources.</summary>
-    /// <param name="configuration">What a scenario has under <c>cluster</c>, in YAML.</param>
-    /// <exception cref="ScenarioException">It cannot be read. The message has place and remedy.</exception>
+    /// <param name="configuration">The YAML that a scenario would have under <c>cluster</c>.</param>
+    /// <exception cref="ScenarioException">
+    /// The configuration cannot be read. The message says where the error is, and how to fix it.
+    /// </exception>
     public TestCluster(string configuration)
     {
         ArgumentNullException.ThrowIfNull(configuration);
@@ -64,19 +67,20 @@ public sealed class TestCluster : IDisposable
             _configuration, RunOptions.Default.BuildStack, new CodecFormat(Composition.CodecOf(_configuration)),
             new SeededChoices(1), options);
         Nodes = [.. world.Nodes.Select(node => _configuration.NameOf(node.Id))];
+        // Simulate the start at once, so that the cluster has formed before any client connects.
         _live = new LiveWorld(world, headStart: TimeSpan.FromSeconds(10) + 10 * _configuration.Timing.Token);
     }
 
     /// <summary>The names of the nodes.</summary>
     public IReadOnlyList<string> Nodes { get; }
 
-    /// <summary>The first 10,000 faults, views and fencings, a line each, for the output of a failed test.</summary>
+    /// <summary>The first 10,000 faults, views and fencings, one per line, for the output of a failed test.</summary>
     public string Log => string.Join('\n', _live.Events.Select(each => FormattableString.Invariant(
         $"{new TimeSpan(each.Time).TotalSeconds,8:F3} s  {NameOf(each.Node)}  {each.Text}")));
 
     /// <summary>Makes a new client on a node, with an administrator's rights. The node need not run yet.</summary>
     /// <param name="node">One of <see cref="Nodes"/>.</param>
-    /// <param name="options">Its timeouts. It must name no socket.</param>
+    /// <param name="options">The client's options, such as timeouts. They must not name a socket.</param>
     public Cluster Connect(string node, ClusterOptions? options = null)
     {
         if (options?.Socket is not null)
@@ -96,10 +100,12 @@ public sealed class TestCluster : IDisposable
     /// connects again.
     /// </summary>
     /// <param name="client">A result of <see cref="Connect"/>.</param>
-    public void Disconnect(ICluster client) => _live.Drop(
-        _clients.TryGetValue(client, out var owner)
-            ? owner
-            : throw new ArgumentException("this is no result of Connect of this test cluster", nameof(client)));
+    public void Disconnect(ICluster client)
+    {
+        if (!_clients.TryGetValue(client, out var owner))
+            throw new ArgumentException("this is no result of Connect of this test cluster", nameof(client));
+        _live.Drop(owner);
+    }
 
     /// <summary>Cuts the links between these nodes and all others, in addition to earlier partitions.</summary>
     /// <param name="nodes">Some of the nodes, but not all.</param>
@@ -124,7 +130,9 @@ public sealed class TestCluster : IDisposable
         world.Network.Cables.Heal(_configuration.AllNodes);
     });
 
-    /// <summary>Cuts the power of a node. Its clients lose their connections, and its disk unsynced writes.</summary>
+    /// <summary>
+    /// Cuts the power of a node. Its clients lose their connections, and its disk loses all unsynced writes.
+    /// </summary>
     public void Crash(string node) => Change(node, machine => machine.PowerOff("loses its power"));
 
     /// <summary>Starts a node that has crashed, has left or was fenced, with the data on its disk.</summary>
@@ -150,12 +158,14 @@ public sealed class TestCluster : IDisposable
     public void Resume(string node) => Change(node, machine => machine.Resume());
 
     /// <summary>
-    /// Waits until the members of each running node are those that it can reach. Locks and leads may pass on later.
+    /// Waits until each running node's view consists of the nodes that it can reach. Locks and leaderships may still
+    /// change hands afterwards.
     /// </summary>
-    /// <exception cref="TimeoutException">That takes over 200 tokens. The message has the log.</exception>
+    /// <exception cref="TimeoutException">That takes over 200 token timeouts. The message contains the log.</exception>
     public async Task SettleAsync(CancellationToken cancellation = default)
     {
-        var limit = _live.Read(world => world.Simulation.Now) + 200 * _configuration.Timing.Token.Ticks;
+        var timeoutTicks = SettleTimeoutInTokens * _configuration.Timing.Token.Ticks;
+        var limit = _live.Read(world => world.Simulation.Now) + timeoutTicks;
         while (!_live.Read(world => world.Nodes.All(node => IsSettled(world, node))))
         {
             if (_live.Read(world => world.Simulation.Now) > limit)
@@ -179,16 +189,18 @@ public sealed class TestCluster : IDisposable
             """;
     }
 
+    /// <summary>Whether the node shares its view with every member that it can reach, and has no other in it.</summary>
     private static bool IsSettled(World world, SimNode node)
     {
         var members = world.Configuration.MemberNodes;
         if (!node.IsHealthy || !members.Contains(node.Id)) return !node.IsBooting;
         if (world.Truth.Beliefs.ViewOf(node.Id) is not { } view) return false;
-        // A node that wakes up still has its old view, which may name the right members.
+        // Compare view ids and not only members, because a node that resumes still has its old view.
         return world.Nodes.Where(other => members.Contains(other.Id)).All(other =>
-            other == node || (other.IsHealthy && world.Network.AreConnected(node.Id, other.Id))
-                ? world.Truth.Beliefs.ViewOf(other.Id)?.Id == view.Id
-                : !view.Contains(other.Id));
+        {
+            var isReachable = other == node || (other.IsHealthy && world.Network.AreConnected(node.Id, other.Id));
+            return isReachable ? world.Truth.Beliefs.ViewOf(other.Id)?.Id == view.Id : !view.Contains(other.Id);
+        });
     }
 
     private string NameOf(NodeId? node) => node is { } id ? _configuration.NameOf(id) : "-";
