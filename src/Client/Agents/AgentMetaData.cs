@@ -14,11 +14,13 @@ internal static class AgentMetaData
             new XElement("version", "1.1"),
             Texts(description),
             new XElement("parameters", parameters.Select(Of)),
-            new XElement("actions", actions.Select(action => new XElement(
-                "action",
-                new XAttribute("name", action),
-                new XAttribute("timeout", $"{(long)Math.Ceiling(timeout.TotalSeconds)}s"),
-                action == "monitor" ? new XAttribute("interval", "10s") : null))));
+            new XElement("actions", actions.Select(action => BuildAction(action, timeout))));
+
+    private static XElement BuildAction(string action, TimeSpan timeout) => new(
+        "action",
+        new XAttribute("name", action),
+        new XAttribute("timeout", $"{(long)Math.Ceiling(timeout.TotalSeconds)}s"),
+        action == "monitor" ? new XAttribute("interval", "10s") : null);
 
     private static XElement Of(ResourceParameter parameter) => new(
         "parameter",

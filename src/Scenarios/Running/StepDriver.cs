@@ -69,7 +69,8 @@ internal sealed class StepDriver
         if (index >= _steps.Length) return;
         var state = _steps[index];
         var trigger = state.Step.Trigger;
-        if ((trigger.At ?? trigger.From) is not null || state.IsBoundToAnother || state.IsArmed) return;
+        var hasOwnStartTime = (trigger.At ?? trigger.From) is not null;
+        if (hasOwnStartTime || state.IsBoundToAnother || state.IsArmed) return;
         state.IsArmed = true;
         if (trigger.When is { } condition) Await(state, condition);
         else FireAfter(state);

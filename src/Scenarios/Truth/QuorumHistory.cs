@@ -152,9 +152,16 @@ internal sealed class QuorumHistory(StateCopies copies)
             HadQuorum += node;
             _withData += node;
             quorate |= view.Nodes;
-            if (view.Nodes.Count == 1) WereAlone += node;
-            else _survivors -= node;
-            if (view.Nodes.Count == 1) copies.OnAlone(node);
+            if (view.Nodes.Count == 1)
+            {
+                WereAlone += node;
+                copies.OnAlone(node);
+            }
+            else
+            {
+                _survivors -= node;
+            }
+
             CheckDisks(truth, view);
             HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
                 .Where(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;

@@ -119,7 +119,8 @@ internal sealed class Settling
 
     /// <summary>
     /// Returns the start time of the oldest running monitor, or now. A stop waits for a running monitor, so it may have
-    /// been decided when that began, and is judged by the causes of that time (a-stop-may-wait-for-a-slow-monitor).
+    /// been decided when that began, and is judged by the causes of that time. See the scenario
+    /// a-stop-may-wait-for-a-slow-monitor.
     /// </summary>
     private long OldestOpenDecision(long now)
     {

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Changes the quality of links (<c>link</c>).</summary>
+/// <summary>A verb (<c>link</c>) that changes the quality of links, such as their latency or packet loss.</summary>
 public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

@@ -104,7 +104,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     }
 
     /// <summary>
-    /// Like <c>IsEnough</c>, but considers <c>wait-for-all</c>, with which a subset of the members can keep quorum but
+    /// Like <see cref="IsEnough"/>, but considers <c>wait-for-all</c>, with which some members can keep quorum but
     /// may be unable to gain it.
     /// </summary>
     private bool CanHaveQuorum(NodeSet nodes) => IsEnough(nodes)

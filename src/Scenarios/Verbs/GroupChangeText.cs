@@ -6,13 +6,17 @@ namespace Ocf.Scenarios;
 /// <summary>Reads and writes <c>groups</c> of the verb <c>reconfigure</c>.</summary>
 internal static class GroupChangeText
 {
-    public static YamlSequence? Write(IReadOnlyList<GroupChange> changes) => changes.Count == 0 ? null : new(
-        Place: default,
-        [
-            .. changes.Select(each => new MappingBuilder().Add("id", each.Id)
-                .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
-                .AddUnless(each.CloneMax == 0, "clone-max", $"{each.CloneMax}").Mapping),
-        ]);
+    /// <summary>Returns the YAML list of the changes, or null if there are none.</summary>
+    public static YamlSequence? Write(IReadOnlyList<GroupChange> changes)
+    {
+        if (changes.Count == 0) return null;
+        var items = changes.Select(each => new MappingBuilder()
+            .Add("id", each.Id)
+            .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
+            .AddUnless(each.CloneMax == 0, "clone-max", $"{each.CloneMax}")
+            .Mapping);
+        return new(Place: default, [.. items]);
+    }
 
     public static List<GroupChange> Read(VerbReading reading, YamlNode? value)
     {
