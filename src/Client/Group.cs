@@ -245,12 +245,6 @@ public sealed class Group : IGroup
         return new Group(place, name, options, link.Options.RequestTimeout);
     }
 
-    internal static void CheckName(string name)
-    {
-        if (string.IsNullOrEmpty(name)) throw new ArgumentException("a group needs a name", nameof(name));
-        TextLimit.Check(name, GroupName.MaxText, "the name of a group");
-    }
-
     /// <summary>Returns a cancelled task if the token is already cancelled, and otherwise null.</summary>
     private static Task? IfCancelled(CancellationToken cancellation) =>
         cancellation.IsCancellationRequested ? Task.FromCanceled(cancellation) : null;

@@ -299,7 +299,7 @@ public sealed class Orders : IOrders
         throw new RequestRefusedException(answer.Why)
         {
             IsNotFound = answer.IsNotFound,
-            IsWithdrawn = answer.IsWithdrawn || ReleasedTexts.SaysWithdrawn(answer),
+            IsWithdrawn = answer.IsWithdrawn || ReleasedReasons.SaysWithdrawn(answer),
         };
     }
 }

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Ocf.Hosting;
 using Ocf.Nodes;
 
 namespace Ocf.Client;

@@ -131,7 +131,9 @@ internal sealed class Draft
             : each),
     ]);
 
-    /// <summary>Appends to a list of the cluster. In all Add methods, an item is a YAML mapping without its braces.</summary>
+    /// <summary>
+    /// Appends to a list of the cluster. In all Add methods, an item is a YAML mapping without its braces.
+    /// </summary>
     public void Add(string list, string item) => Cluster = Append(Cluster, list, item);
 
     public void AddStep(string item) => File = Append(File, "steps", item);

@@ -41,7 +41,9 @@ internal static class WaitsInPlaceExemption
     private static bool KeepsFirstChoice(ITruth truth, ResourceGroup group) =>
         TiedGroups.Of(group, truth.Cluster).Exists(each => each.Instance is not null);
 
-    /// <summary>Returns whether a mandatory colocation or anti-colocation ties the group to one that may wait.</summary>
+    /// <summary>
+    /// Returns whether a mandatory colocation or anti-colocation ties the group to one that may wait.
+    /// </summary>
     private static bool FollowsOneThatWaits(ITruth truth, ResourceGroup group) =>
         truth.Cluster.Colocations.Any(colocation =>
             group.Has(colocation.Dependent)

@@ -55,7 +55,9 @@ internal static class KnownVariables
         && Lists.Contains(list)
         && StateAt(pacemakerCall, phase) == StateAt(ocfCall, phase);
 
-    /// <summary>Returns the value that Pacemaker implies by leaving the variable unset, or null if there is none.</summary>
+    /// <summary>
+    /// Returns the value that Pacemaker implies by leaving the variable unset, or null if there is none.
+    /// </summary>
     private static string? DefaultOf(Difference it, ComparedPhase phase) => it.Variable switch
     {
         "CRM_meta_globally_unique" => "false",

@@ -59,7 +59,9 @@ internal static class ConstraintFeatures
     private static Feature OnStack(string name, int oneIn, Action<Draft> add) =>
         new(name, oneIn, add) { Fits = draft => draft.Has(Stack), Excludes = Upgrades };
 
-    /// <summary>Adds a replicated disk, a file system with a server on its primary, and a client of that server.</summary>
+    /// <summary>
+    /// Adds a replicated disk, a file system with a server on its primary, and a client of that server.
+    /// </summary>
     private static void AddStack(Draft draft)
     {
         draft.Add(

@@ -54,7 +54,9 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
     private static string? FindMissingNotification(BegunAction begun) =>
         begun is { IsUnannounced: true, Order.At: 0 } ? "its agent was not notified of that" : null;
 
-    /// <summary>Reports a resource that must run before this one, and does not run on enough nodes or on this node.</summary>
+    /// <summary>
+    /// Reports a resource that must run before this one, and does not run on enough nodes or on this node.
+    /// </summary>
     private string? FindMissing(BegunAction begun, InRole own)
     {
         foreach (var need in Demanded(file => file.NeededBy[own.Resource]))
@@ -165,12 +167,16 @@ internal sealed class KeptConstraints(IServiceTruth truth) : IChecker
             amounts.FirstOrDefault(each => each.Key == name).Value;
     }
 
-    /// <summary>Whether an exemption explains why the cluster could not first stop the other instance on that node.</summary>
+    /// <summary>
+    /// Whether an exemption explains why the cluster could not first stop the other instance on that node.
+    /// </summary>
     private bool IsExcused(BegunAction begun, InRole other, NodeId node) =>
         _unseen.ExcusesHidden(begun.Order, other.Resource, node) || OutOfReachExemption.Excuses(truth, begun, node)
         || _leftAlone.Excuses(begun, other, node, Files);
 
-    /// <summary>Returns the selected constraints that every recent file has. Finding one marks the checker as exercised.</summary>
+    /// <summary>
+    /// Returns the selected constraints that every recent file has. Finding one marks the checker as exercised.
+    /// </summary>
     private IEnumerable<T> Demanded<T>(Func<FileDemands, IEnumerable<T>> select)
     {
         foreach (var demand in select(FileDemands.Of(_newest)))

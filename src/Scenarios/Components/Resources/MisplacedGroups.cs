@@ -9,7 +9,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class MisplacedGroups
 {
-    /// <summary>Describes the first member of the group that breaks a constraint on one of the nodes; null if none does.</summary>
+    /// <summary>
+    /// Describes the first member of the group that breaks a constraint on one of the nodes; null if none does.
+    /// </summary>
     public static string? Find(IServiceTruth truth, ResourceGroup group, NodeSet nodes)
     {
         foreach (var member in group.Members)

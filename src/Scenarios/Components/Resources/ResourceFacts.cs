@@ -2,7 +2,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The facts about resources that a scenario's conditions can use. A fact is null where it cannot be known.</summary>
+/// <summary>
+/// The facts about resources that a scenario's conditions can use. A fact is null where it cannot be known.
+/// </summary>
 internal static class ResourceFacts
 {
     public static IReadOnlyList<Fact> All { get; } =

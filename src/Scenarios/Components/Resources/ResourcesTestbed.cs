@@ -71,7 +71,9 @@ public static class ResourcesTestbed
         static truth => OfEachResource(
             truth, resource => resource.IsUnavailable ? OpenOutage.Duration : Unavailability(resource, truth)));
 
-    /// <summary>The total downtime of each service as its clients see it. See <see cref="ServiceAvailability"/>.</summary>
+    /// <summary>
+    /// The total downtime of each service as its clients see it. See <see cref="ServiceAvailability"/>.
+    /// </summary>
     internal static Metric DowntimeSeconds { get; } = Metric.OfOutages(
         "downtime_seconds",
         "how long, in a whole run, the clients of a service were not served; a service that an operator has disabled "

@@ -157,7 +157,9 @@ internal static class DisasterFeatures
 
     public static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
 
-    /// <summary>Powers off a majority, and recovers the cluster on a survivor. The lost nodes return afterwards.</summary>
+    /// <summary>
+    /// Powers off a majority, and recovers the cluster on a survivor. The lost nodes return afterwards.
+    /// </summary>
     private static void AddRecovery(Draft draft)
     {
         var survivor = draft.OneOf(draft.Members);

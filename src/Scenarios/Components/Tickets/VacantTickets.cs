@@ -48,7 +48,9 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
         return healthy == view.Nodes;
     }
 
-    /// <summary>Checks one ticket. The home site is the scenario's own cluster, and the rivals are the other sites.</summary>
+    /// <summary>
+    /// Checks one ticket. The home site is the scenario's own cluster, and the rivals are the other sites.
+    /// </summary>
     private string? Judge(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact)
     {
         var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id).ToList();

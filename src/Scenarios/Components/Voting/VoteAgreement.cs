@@ -90,7 +90,9 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
         return phase == 1 ? null : Judge(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
-    /// <summary>Checks the result of a proposal against the other clients' results, the quorum rule and the votes.</summary>
+    /// <summary>
+    /// Checks the result of a proposal against the other clients' results, the quorum rule and the votes.
+    /// </summary>
     private string? Judge(Member client, VoteDecided decided)
     {
         var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
@@ -126,7 +128,9 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgr
             ? node.Votes
             : -node.Votes) > 0;
 
-    /// <summary>Checks that each counted vote was cast or is the default, and that they add up to the outcome.</summary>
+    /// <summary>
+    /// Checks that each counted vote was cast or is the default, and that they add up to the outcome.
+    /// </summary>
     private string? Judge(
         Member client, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
     {
