@@ -10,6 +10,7 @@ internal static class ClientOfDegradedNodeExemption
         "A client may still wait when the run ends, if its node is degraded or lacks good links to a majority. A "
         + "reader of a topic or queue may also wait while its node lacks quorum, which L1 judges.");
 
+    /// <summary>Excuses a client that still waits for an answer from that node when the run ends.</summary>
     /// <param name="needsQuorum">Whether the awaited answer comes only through the replicated state.</param>
     public static bool Excuses(IProgramTruth truth, NodeId node, bool needsQuorum) =>
         (!truth.OwesAnswers(node) || (needsQuorum && !truth.Quorate(node))) && truth.Exempts(Definition);

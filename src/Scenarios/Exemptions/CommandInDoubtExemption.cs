@@ -13,11 +13,11 @@ internal static class CommandInDoubtExemption
         + "lost, or its lifetime ends by the coordinator's clock. An enable or disable of a resource that another "
         + "operator has removed is not given.");
 
-    /// <summary>The nodes on which the start of the group is not demanded.</summary>
+    /// <summary>Returns the nodes on which the group need not start, because a standby or ban may be in force.</summary>
     public static NodeSet NodesInDoubt(ITruth truth, ResourceGroup group, NodeSet nodes) =>
         nodes.Where(node => truth.MayBeStandby(node) || truth.MayBeBanned(group.Members[0].Index, node));
 
-    /// <summary>The nodes on which no stop is demanded.</summary>
+    /// <summary>Returns the nodes on which no stop is required, because a standby may or may not be in force.</summary>
     public static NodeSet NodesInDoubt(ITruth truth, NodeSet nodes) => nodes.Where(truth.MayBeStandby);
 
     /// <summary>Returns whether the group may be disabled.</summary>

@@ -13,9 +13,14 @@ internal static class DetachedNodeExemption
         + "only watchdog.")
     { AwaitsOperator = true };
 
-    public static bool HoldsUp(RecoveryCase recovery) => recovery.Truth is IExactTruth truth
-        && !(truth.Detached - recovery.Core)
-            .Where(node => !recovery.IsConfirmedByOperator(node) && StaysDetached(truth, node)).IsEmpty;
+    /// <summary>Returns whether a detached node stays unfenced, and no operator has confirmed that it is off.</summary>
+    public static bool HoldsUp(RecoveryCase recovery)
+    {
+        if (recovery.Truth is not IExactTruth truth) return false;
+        var unfenced = (truth.Detached - recovery.Core)
+            .Where(node => !recovery.IsConfirmedByOperator(node) && StaysDetached(truth, node));
+        return !unfenced.IsEmpty;
+    }
 
     private static bool StaysDetached(IExactTruth truth, NodeId node) =>
         truth.IsInMaintenance(node) || !truth.Cluster.Properties.FencingEnabled

@@ -12,6 +12,7 @@ internal static class FailedStopExemption
         + "others cannot fence it, and the ticket that the resource needs.")
     { AwaitsOperator = true };
 
+    /// <summary>Returns whether a stop of one of the tied resources has failed on a node that may stay unfenced.</summary>
     public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied) =>
         recovery.StuckWith(tied).Overlaps(NodesInDoubt(recovery));
 
@@ -36,8 +37,10 @@ internal static class FailedStopExemption
     /// <summary>
     /// Excuses, for L7, a vacant ticket while a member of the site may still run the resources of a revoked lease.
     /// </summary>
-    public static bool ExcusesRevokedLease(ITruth truth, ITruth site) =>
-        !(site.Cluster.AllNodes - site.RemovedNodes)
-            .Where(node => site.Quorate(node) && site.Cluster.Resources.Any(each => Covers(site, each, node))).IsEmpty
-        && truth.Exempts(Definition);
+    public static bool ExcusesRevokedLease(ITruth truth, ITruth site)
+    {
+        var quorateWithFailedStop = (site.Cluster.AllNodes - site.RemovedNodes)
+            .Where(node => site.Quorate(node) && site.Cluster.Resources.Any(each => Covers(site, each, node)));
+        return !quorateWithFailedStop.IsEmpty && truth.Exempts(Definition);
+    }
 }

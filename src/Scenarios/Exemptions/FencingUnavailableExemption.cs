@@ -12,6 +12,7 @@ internal static class FencingUnavailableExemption
         + "requests of a member, or a heuristic forbids it to each member. L3 and L7 wait for any unfenced node.")
     { AwaitsOperator = true };
 
+    /// <summary>Returns whether a node that must first be fenced or unfenced has no device, or a failing one.</summary>
     public static bool HoldsUp(RecoveryCase recovery)
     {
         var truth = recovery.Truth;
@@ -24,17 +25,22 @@ internal static class FencingUnavailableExemption
     }
 
     /// <summary>Excuses, for L3, a vacant election that waits for a lost node to be fenced.</summary>
-    public static bool ExcusesVacancy(IExactTruth truth, NodeSet members) => truth.Cluster.Properties.FencingEnabled
-        && !(truth.Cluster.MemberNodes - members).Where(node => !IsFenced(truth, node)).IsEmpty
-        && truth.Exempts(Definition);
+    public static bool ExcusesVacancy(IExactTruth truth, NodeSet members)
+    {
+        if (!truth.Cluster.Properties.FencingEnabled) return false;
+        var unfenced = (truth.Cluster.MemberNodes - members).Where(node => !IsFenced(truth, node));
+        return !unfenced.IsEmpty && truth.Exempts(Definition);
+    }
 
     /// <summary>
     /// Excuses, for L7, a vacant ticket while a lost node of the site may still run the resources of a revoked lease.
     /// </summary>
-    public static bool ExcusesRevokedLease(ITruth truth, IServiceTruth site) =>
-        !(site.Cluster.AllNodes - site.RemovedNodes)
-            .Where(node => !site.Quorate(node) && !site.Fenced(node) && !site.IsLetGo(node)).IsEmpty
-        && truth.Exempts(Definition);
+    public static bool ExcusesRevokedLease(ITruth truth, IServiceTruth site)
+    {
+        var unclean = (site.Cluster.AllNodes - site.RemovedNodes)
+            .Where(node => !site.Quorate(node) && !site.Fenced(node) && !site.IsLetGo(node));
+        return !unclean.IsEmpty && truth.Exempts(Definition);
+    }
 
     private static bool CannotFence(ITruth truth, NodeSet core, FencingDevice device, NodeSet targets)
     {

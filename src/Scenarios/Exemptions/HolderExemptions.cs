@@ -2,7 +2,10 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The two cases in which S7 allows a second holder.</summary>
+/// <summary>
+/// The two cases in which invariant S7 allows a second client to hold an exclusive entry: a pair without fencing, and a
+/// frozen node.
+/// </summary>
 public static class HolderExemptions
 {
     /// <summary>

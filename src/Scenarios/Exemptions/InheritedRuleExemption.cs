@@ -9,7 +9,11 @@ internal static class InheritedRuleExemption
         "inherited-rule",
         "Members that name no rule may lack quorum by the rule of a member that is gone. They must still agree.");
 
-    /// <inheritdoc cref="PrimaryInDoubtExemption.Excuses"/>
+    /// <summary>Excuses a group without quorum whose rule is any other than dynamic voting.</summary>
+    /// <param name="truth">The ground truth of the run.</param>
+    /// <param name="openRule">
+    /// The group's rule, if its members received "no quorum" where either answer could be right; otherwise null.
+    /// </param>
     public static bool Excuses(ITruth truth, GroupQuorumRule? openRule) =>
         openRule is not (null or GroupQuorumRule.LastView) && truth.Exempts(Definition);
 }

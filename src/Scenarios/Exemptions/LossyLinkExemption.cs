@@ -17,7 +17,10 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
     /// <summary>The last node that was fenced under this exemption.</summary>
     public NodeId Fenced => _last.Target;
 
-    /// <summary>Excuses the fencing of a target that recently could not be told apart from the other end of a link, unless the fencing of that end was requested too. Remembers the target for <c>IsSecondEnd</c>.</summary>
+    /// <summary>
+    /// Excuses the fencing of a target that recently could not be told apart from the other end of a link, unless the
+    /// fencing of that end was requested too. Remembers the target for <see cref="IsSecondEnd"/>.
+    /// </summary>
     public bool Excuses(NodeId target)
     {
         var ends = truth.Cluster.AllNodes.Where(other => truth.LookedAlikeAt(target, other) is { } at

@@ -12,6 +12,7 @@ internal static class PrimaryInDoubtExemption
         "With dynamic voting, members on all nodes of the last primary may lack quorum after a later attempt, a "
         + "restart, a new disk or a change of nodes. They must still agree.");
 
+    /// <summary>Excuses a group without quorum whose rule is dynamic voting.</summary>
     /// <param name="openRule">
     /// The group's rule, if its members received "no quorum" where either answer could be right; otherwise null.
     /// </param>

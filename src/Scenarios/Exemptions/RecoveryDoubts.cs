@@ -6,13 +6,13 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Applies the exemptions for a resource group that is not running although it could, in a fixed order. Each exemption
-/// puts some nodes "in doubt", which means that the group is not required to run on them.
+/// names some nodes on which the group is then not required to run. Used by the checkers of L1, L7 and L11.
 /// </summary>
 internal sealed class RecoveryDoubts(RecoveryCase recovery)
 {
     private readonly ITruth _truth = recovery.Truth;
 
-    /// <summary>All that <see cref="About"/> may return.</summary>
+    /// <summary>All exemptions that <see cref="About"/> may return.</summary>
     public static IReadOnlyList<Exemption> Exemptions { get; } =
     [
         FencingUnavailableExemption.Definition, PillNotRegisteredExemption.Definition, DetachedNodeExemption.Definition,
@@ -65,7 +65,7 @@ internal sealed class RecoveryDoubts(RecoveryCase recovery)
         TiedGroups.Of(group, _truth.Cluster).SelectMany(each => AboutStops(each, nodes));
 
     /// <summary>
-    /// Removes nodes in doubt from a requirement until it is met, and counts only the exemptions used for that. Returns
+    /// Removes exempt nodes from a requirement until it is met, and counts only the exemptions used for that. Returns
     /// what is still missing, or null.
     /// </summary>
     public string? Demand(
@@ -106,15 +106,20 @@ internal sealed class RecoveryDoubts(RecoveryCase recovery)
 
     /// <summary>Excuses, for L7, a site that may be unable to start these groups or to release their ticket.</summary>
     /// <param name="home">The site whose run is judged, and which counts the exemption.</param>
-    public bool ExcusesSite(ITruth home, IEnumerable<ResourceGroup> groups) => home.Exempts((
-        from owner in groups
-        let nodes = recovery.Runnable.For(owner)
-        from each in About(owner, recovery.Core, Role.Started)
-        where OfSites.Contains(each.Why)
-        where nodes.IsEmpty
-            ? each.Nodes == recovery.Core && each.Why != CommandInDoubtExemption.Definition
-            : each.Nodes.Contains(nodes)
-        select each.Why).FirstOrDefault());
+    public bool ExcusesSite(ITruth home, IEnumerable<ResourceGroup> groups)
+    {
+        // An exemption must cover every node that could run the group, or the whole core if there is no such node.
+        var applicable =
+            from owner in groups
+            let nodes = recovery.Runnable.For(owner)
+            from each in About(owner, recovery.Core, Role.Started)
+            where OfSites.Contains(each.Why)
+            where nodes.IsEmpty
+                ? each.Nodes == recovery.Core && each.Why != CommandInDoubtExemption.Definition
+                : each.Nodes.Contains(nodes)
+            select each.Why;
+        return home.Exempts(applicable.FirstOrDefault());
+    }
 
     /// <summary>
     /// Returns the exemptions under which the cluster may be unable to act on the group, or on a group tied to it.

@@ -11,6 +11,7 @@ internal static class ReplicatedStateLostExemption
         + "winners by a rule, or of one node that worked alone. Ends when all nodes have been at rest and nothing is "
         + "lost. For L1 it covers only the parameters on a node whose cluster file is not the one applied last.");
 
+    /// <summary>This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.</summary>
     public static Excuse AfterNewDisks =>
         new(Definition.Reason, verb => verb is DiskFault { ChangesDisk: true }, UndetectableFaults.RestsOnState)
         {
@@ -18,6 +19,7 @@ internal static class ReplicatedStateLostExemption
             When = truth => truth.Exemptions.Quorums.HasLostWriteQuorum(truth.Cluster),
         };
 
+    /// <summary>Excuses any violation while the replicated state may have lost a commit.</summary>
     /// <param name="invariant">The id of the invariant; needed only if the caller is not a checker.</param>
     public static bool Excuses(ITruth truth, string? invariant = null) =>
         truth is IServiceTruth { MayHaveLostState: true } && truth.Exempts(Definition, invariant);

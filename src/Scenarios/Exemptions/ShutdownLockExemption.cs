@@ -10,6 +10,7 @@ internal static class ShutdownLockExemption
         "shutdown-lock", "With `shutdown-lock`, the resource has run on a node that is leaving, or is still away.")
     { AwaitsOperator = true };
 
+    /// <summary>Returns whether the group, which must not be a clone, has run on a node that may hold a lock.</summary>
     public static bool Covers(RecoveryCase recovery, ResourceGroup group)
     {
         var truth = recovery.Truth;

@@ -22,6 +22,7 @@ internal sealed class SlowLeaseClockExemption(ITruth truth)
         else if (_slowUntil.GetValueOrDefault(name) == StillSlow) _slowUntil[name] = truth.Now;
     }
 
+    /// <summary>For S16: returns whether a clock of the site was slow within the ticket's reservation period.</summary>
     public bool Covers(IServiceTruth site, ArbitratedTicket ticket) =>
         _slowUntil.TryGetValue(site.Cluster.Name, out var until) && until > truth.Now - ticket.Reservation.Ticks;
 }

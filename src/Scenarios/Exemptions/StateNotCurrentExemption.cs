@@ -15,6 +15,9 @@ internal static class StateNotCurrentExemption
         + "a pair without fencing also promotes no instance that has started since its peer was lost.")
     { AwaitsOperator = true };
 
+    /// <summary>
+    /// Returns whether the core may lack commits, and that prevents all starts or those of one of the tied groups.
+    /// </summary>
     public static bool HoldsUp(RecoveryCase recovery, List<ResourceGroup> tied)
     {
         var truth = recovery.Truth;

@@ -4,7 +4,9 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The exemptions of L10, in the order in which they are tried.</summary>
+/// <summary>
+/// Tries, in a fixed order, the exemptions under which a node's status may differ from the ground truth (L10).
+/// </summary>
 internal static class StatusDoubts
 {
     public static bool Excuse(IServiceTruth truth, StatusAnswer answer) =>

@@ -16,7 +16,9 @@ internal static class SurplusCopyExemption
     public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied)
     {
         var log = recovery.Truth.Exemptions;
-        return log.Copies.IsDamaged && (log.Unseen.OverlookedAt >= 0 || log.Quorums.HaveLostNodesServed)
-            && recovery.IsAnyActiveOutside(tied);
+        // A negative time means that no unseen node was ever counted as off.
+        var hasExcusedSecondCopy =
+            log.Copies.IsDamaged && (log.Unseen.OverlookedAt >= 0 || log.Quorums.HaveLostNodesServed);
+        return hasExcusedSecondCopy && recovery.IsAnyActiveOutside(tied);
     }
 }

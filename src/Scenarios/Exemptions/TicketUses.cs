@@ -52,9 +52,11 @@ internal sealed class TicketUses(ITruth truth)
         Exemption? OfLease(NodeId node) =>
             DepartedHolderExemption.Covers(site, node) ? DepartedHolderExemption.Definition : null;
 
-        Exemption? OfInstance(Resource resource, NodeId node, long since) =>
-            FrozenNodeExemption.Covers(tickets, node, Math.Max(since, stopsBegan)) ? FrozenNodeExemption.Definition
-            : FailedStopExemption.Covers(site, resource, node) ? FailedStopExemption.Definition
-            : null;
+        Exemption? OfInstance(Resource resource, NodeId node, long since)
+        {
+            if (FrozenNodeExemption.Covers(tickets, node, Math.Max(since, stopsBegan)))
+                return FrozenNodeExemption.Definition;
+            return FailedStopExemption.Covers(site, resource, node) ? FailedStopExemption.Definition : null;
+        }
     }
 }

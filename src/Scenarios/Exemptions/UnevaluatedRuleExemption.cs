@@ -14,6 +14,7 @@ internal static class UnevaluatedRuleExemption
         "A constraint may forbid the node or the role by something that the checker does not evaluate: a week, a "
         + "version, a score attribute, or `node-attribute`.");
 
+    /// <summary>Returns the nodes for which the checker cannot tell whether a rule forbids the role.</summary>
     public static NodeSet NodesInDoubt(RecoveryCase recovery, ResourceGroup group, NodeSet nodes, Role role) =>
         nodes.Where(node => recovery.Rules.Forbid(group, node, role) is null);
 }

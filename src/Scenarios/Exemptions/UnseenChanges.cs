@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class UnseenChanges(IServiceTruth truth)
 {
+    // By instance: when its real state last stopped differing from the expected one, or it ended without an order.
     private readonly Dictionary<(int Resource, NodeId Node), long> _until = [];
     private readonly Known[] _known = new Known[truth.ResourceCount];
 
