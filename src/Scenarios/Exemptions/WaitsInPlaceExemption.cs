@@ -28,7 +28,9 @@ internal static class WaitsInPlaceExemption
         return nodes.Where(node => !recovery.Runnable.HasRoom(node, group, each => MayUseCapacity(truth, each, node)));
     }
 
-    /// <summary>Returns whether the resource runs on the node, or has an instance that does not run and may wait there.</summary>
+    /// <summary>
+    /// Returns whether the resource runs on the node, or has an instance that does not run and may wait there.
+    /// </summary>
     private static bool MayUseCapacity(ITruth truth, Resource resource, NodeId node)
     {
         var active = truth.ActiveOn(resource.Index);
@@ -39,7 +41,9 @@ internal static class WaitsInPlaceExemption
     private static bool KeepsFirstChoice(ITruth truth, ResourceGroup group) =>
         TiedGroups.Of(group, truth.Cluster).Exists(each => each.Instance is not null);
 
-    /// <summary>Returns whether a mandatory colocation or anti-colocation ties the group to one that may wait.</summary>
+    /// <summary>
+    /// Returns whether a mandatory colocation or anti-colocation ties the group to one that may wait.
+    /// </summary>
     private static bool FollowsOneThatWaits(ITruth truth, ResourceGroup group) =>
         truth.Cluster.Colocations.Any(colocation =>
             group.Has(colocation.Dependent)

@@ -44,7 +44,9 @@ internal static class WeighedPlacementExemption
         || truth.Cluster.Colocations.Any(each =>
             (group.Has(each.Dependent) || group.Has(each.Primary)) && IsColocationWeighed(truth, group, each.Score));
 
-    /// <summary>Returns whether a colocation with this score is weighed against other scores, and so does not decide alone.</summary>
+    /// <summary>
+    /// Returns whether a colocation with this score is weighed against other scores, and so does not decide alone.
+    /// </summary>
     private static bool IsColocationWeighed(ITruth truth, ResourceGroup group, int colocationScore) =>
         colocationScore < Score.Infinity || group.CloneOptions is not null || group.Scores.Any(score => score != 0)
         || Placers.Of(truth.Cluster, group) != PlacedBy.OtherResources;

@@ -13,7 +13,7 @@ internal static class ZonesNotStoredExemption
         "Nodes without any evidence of a cluster found it by a plain majority that loses by its zones, which then "
         + "counts until it has stored them. Below protocol level 4 so does each first start and recovery.");
 
-    /// <summary>Returns whether the view may have quorum by a plain majority, although the zone rules deny it.</summary>
+    /// <summary>Returns whether the view may have quorum by a plain majority, against the zone rules.</summary>
     /// <param name="hasPlainBeginning">
     /// Whether the cluster had quorum below protocol level 4, or its founders have no majority when counted by zones.
     /// </param>

@@ -108,7 +108,9 @@ internal sealed class LinearizationSearch
         return Verdict.Held;
     }
 
-    /// <summary>Linearizes the invocation next, unless the model forbids it or the resulting configuration was visited.</summary>
+    /// <summary>
+    /// Linearizes the invocation next, unless the model forbids it or the resulting configuration was visited.
+    /// </summary>
     private bool TryNext(int place)
     {
         var operation = _operation[place];

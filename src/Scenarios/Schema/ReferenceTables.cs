@@ -18,6 +18,8 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
     private const string Root = "The file";
 
     private readonly SchemaWords _words = new(root);
+
+    // The paths of the keys that the schema marks as not supported yet.
     private readonly List<string> _refused = [];
 
     public void Write()

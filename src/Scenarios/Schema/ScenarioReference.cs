@@ -3,7 +3,10 @@ using System.Text.Json;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The page that explains every key of a scenario file, made from its schema and the code's tables.</summary>
+/// <summary>
+/// Generates the reference page that explains every key of a scenario file, from the schema and from the declared
+/// facts, metrics and fault kinds.
+/// </summary>
 public static class ScenarioReference
 {
     private const string Head = """

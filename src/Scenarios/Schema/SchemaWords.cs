@@ -61,13 +61,17 @@ internal sealed class SchemaWords(JsonElement root)
         return name switch
         {
             "array" => element.TryGetProperty("items", out var items) ? $"list of {Kind(items)}" : "list",
-            "object" => element.TryGetProperty("additionalProperties", out var each)
-                && each.ValueKind == JsonValueKind.Object ? $"mapping of names to {Kind(each)}" : "mapping",
+            "object" => DescribeObject(element),
             "integer" => "number" + Bounds(element),
             "boolean" => "`true` or `false`",
             _ => "text",
         };
     }
+
+    private string DescribeObject(JsonElement element) =>
+        element.TryGetProperty("additionalProperties", out var each) && each.ValueKind == JsonValueKind.Object
+            ? $"mapping of names to {Kind(each)}"
+            : "mapping";
 
     private static string Plain(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : FlowText.Write(value);

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>What kind of invariant a failed claim was.</summary>
+/// <summary>Whether a violated invariant or claim is a safety property or a liveness property.</summary>
 public enum FailureKind
 {
     /// <summary>Something happened that must not happen.</summary>

@@ -69,6 +69,7 @@ public sealed class Testbed
     /// <summary>The <see cref="Promises"/>, and the invariants that are judged only on request.</summary>
     internal IReadOnlyList<Promise> AllPromises { get; }
 
+    /// <summary>The status changes that appear in the timeline of a run.</summary>
     public IReadOnlyList<Telling> Story { get; }
 
     public IReadOnlyList<Probe> Probes { get; }

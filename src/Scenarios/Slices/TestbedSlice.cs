@@ -3,8 +3,9 @@ using Ocf.Hosting;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What a component adds to the testbed. Each component declares it in a folder of its name; readers, the reference
-/// page, reports and both worlds loop over the slices of a <see cref="Testbed"/>.
+/// The facts, metrics, invariants and verbs that one component adds to the <see cref="Testbed"/>. Each component
+/// declares its slice in a folder of its name. The scenario readers, the reference page, the reports, the simulator and
+/// the lab all loop over the slices.
 /// </summary>
 /// <param name="Name">The component's role.</param>
 public sealed record TestbedSlice(string Name)

@@ -31,7 +31,10 @@ internal static class WorkloadFeature
 
         // The search for a linearization grows exponentially with the clients.
         var clients = isBusy && !kind.HasHistory ? draft.OneOf("8", "15") : draft.OneOf("2", "3", "5");
-        var think = isBusy ? "300ms" : draft.Has(Slow) ? "8s" : draft.OneOf("500ms", "1s", "2s");
+        string think;
+        if (isBusy) think = "300ms";
+        else if (draft.Has(Slow)) think = "8s";
+        else think = draft.OneOf("500ms", "1s", "2s");
         draft.AddWorkload(
             $"id: {id}, kind: {kind.Name}, clients: {clients}, "
             + $"think: 'exp({think})', from: 1s, until: {Draft.End}{more}");

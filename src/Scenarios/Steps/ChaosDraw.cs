@@ -5,7 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Provides the random parameters with which a <c>ChaosKind</c> generates a fault. Target nodes are given as selectors,
-/// which are resolved when the fault is injected. Each read of a property such as <c>Device</c> or <c>Node</c> draws a new random value.
+/// which are resolved when the fault is injected. Each read of a property such as <c>Device</c> or <c>Node</c> draws a
+/// new random value.
 /// </summary>
 /// <param name="below">
 /// Returns a random number from 0 to one less than its argument. This is the only source of randomness.
@@ -56,7 +57,9 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
 
     public T OneOf<T>(params ReadOnlySpan<T> those) => those[(int)below(those.Length)];
 
-    /// <summary>Returns a random probability between two percentages. A probability counts in parts per million.</summary>
+    /// <summary>
+    /// Returns a random probability between two percentages. A probability counts in parts per million.
+    /// </summary>
     public Probability Percent(int least, int most) => new((int)Between(least, most) * 10_000);
 
     /// <summary>
@@ -80,7 +83,10 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
         return SpanDistribution.Uniform(new TimeSpan(most.Ticks / 4), most);
     }
 
-    /// <summary>Doubles the minimum a random number of times, and returns a time between the result and twice the result, up to the maximum.</summary>
+    /// <summary>
+    /// Doubles the minimum a random number of times, and returns a time between the result and twice the result, up to
+    /// the maximum.
+    /// </summary>
     private TimeSpan Magnitude(int leastMs, int mostMs)
     {
         var doublings = 0;

@@ -51,6 +51,7 @@ internal interface IStage
     /// <summary>Does something to the scenario's <c>other-cluster</c>.</summary>
     void EnterOtherCluster(Action<IStage> act);
 
+    /// <summary>Fails the run, because a step could not be completed.</summary>
     void Fail(string why);
 
     /// <summary>Ends the run.</summary>

@@ -1,6 +1,8 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes links: those of <c>network</c>, and those that verbs are about.</summary>
+/// <summary>
+/// Reads and writes the YAML that describes network links, in a scenario's <c>network</c> section and in its steps.
+/// </summary>
 internal static class LinkText
 {
     /// <summary>The default queue size in bytes, typical of one port of a small switch.</summary>

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>network</c>: what links are like at the start.</summary>
+/// <summary>Reads the <c>network</c> section of a scenario: the quality of the links at the start of a run.</summary>
 internal static class NetworkReader
 {
     public static NetworkModel Read(ReadContext context, YamlNode? node)

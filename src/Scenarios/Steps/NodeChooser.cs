@@ -115,8 +115,11 @@ internal sealed class NodeChooser(IStage stage, RandomSource random, NodeId loop
     private static NodeId At(NodeSet nodes, int index)
     {
         foreach (var node in nodes)
-            if (index-- == 0)
-                return node;
+        {
+            if (index == 0) return node;
+            index--;
+        }
+
         throw new InvariantViolation("no such node in the set");
     }
 }

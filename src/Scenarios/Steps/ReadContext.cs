@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the reader of a step needs to know of the rest of the file.</summary>
+/// <summary>
+/// The state that the readers of a scenario's sections share: the cluster, the known names and verbs, and the reader
+/// that collects errors.
+/// </summary>
 internal sealed class ReadContext(
     ValueReader values, ClusterConfiguration cluster, ConditionNames names, VerbList verbs)
 {
@@ -34,6 +37,7 @@ internal sealed class ReadContext(
         return step;
     }
 
+    /// <summary>Returns the node with the given name, or reports an error and returns null.</summary>
     public NodeId? Node(YamlScalar name)
     {
         if (cluster.FindNode(name.Value) is { } node) return node;

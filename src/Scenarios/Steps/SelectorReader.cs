@@ -69,6 +69,7 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
         }
     }
 
+    /// <summary>Parses a selector such as <c>owner(vip)</c>. Returns null if the word lacks the prefix.</summary>
     private NodeChoice? ReadPlace(YamlScalar word, string start, ChoiceKind kind)
     {
         if (!word.Value.StartsWith(start, StringComparison.Ordinal)) return null;

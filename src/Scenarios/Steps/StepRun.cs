@@ -51,7 +51,9 @@ internal sealed class StepRun(IStage stage, Step step, RandomSource random, Node
         return decision;
     }
 
-    /// <summary>Executes the verb. If it has a duration, undoes it afterwards and only then calls <c>done</c>.</summary>
+    /// <summary>
+    /// Executes the verb. If it has a duration, undoes it afterwards and only then calls <paramref name="done"/>.
+    /// </summary>
     public void DoFor(DirectVerb verb, Action done)
     {
         var decision = Decide(verb);

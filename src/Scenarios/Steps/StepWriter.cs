@@ -52,13 +52,16 @@ internal sealed class StepWriter
     {
         var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
         var isPlain = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
-        // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is 'once' if the step has a condition, and otherwise 'chance'.
+        // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is
+        // 'once' if the step has a condition, and otherwise 'chance'.
+        var mustWriteOnce = isPlain && hasCondition;
+        var mustWriteChance = isPlain && !hasCondition;
         text.AddSpan("every", repeat.Every)
             .AddUnless(repeat.Times == defaultTimes, "times", $"{repeat.Times}")
             .AddUnless(repeat.During < 0, "during", repeat.During < 0 ? "" : _steps[repeat.During].Id)
-            .AddUnless(repeat.Once && !(isPlain && hasCondition), "once", repeat.Once ? "true" : "false")
+            .AddUnless(repeat.Once && !mustWriteOnce, "once", repeat.Once ? "true" : "false")
             .AddUnless(
-                repeat.Chance == Probability.Always && !(isPlain && !hasCondition), "chance",
+                repeat.Chance == Probability.Always && !mustWriteChance, "chance",
                 PartsText.WritePercent(repeat.Chance));
     }
 

@@ -3,8 +3,8 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A noteworthy event in the timeline of a run. Explanations, bands and plots use its type and fields. Its sentence is
-/// only for people.
+/// The base type of the events in the timeline of a run. Explanations and plots rely on the type and fields of an
+/// event, and never on its sentence, which is only for people.
 /// </summary>
 /// <param name="Kind">A short stable name, used in result files.</param>
 public abstract record Happening(string Kind)

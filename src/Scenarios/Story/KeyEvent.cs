@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A key event of a run: when, where and what.</summary>
+/// <summary>One entry in the timeline of a run: a <see cref="Happening"/> with its time, node and text.</summary>
 /// <param name="Time">Ticks since the run began.</param>
 /// <param name="Number">The number of the event of the simulator in which it happened; 0 in the lab.</param>
 /// <param name="Node">The node that it is about; null for the scenario itself.</param>

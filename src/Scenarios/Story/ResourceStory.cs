@@ -19,6 +19,7 @@ public sealed record ResourceChanged(int Resource, ResourceChange How) : Happeni
     };
 }
 
+/// <summary>What happened to the resource in a <see cref="ResourceChanged"/> event.</summary>
 public enum ResourceChange
 {
     Start,

@@ -3,7 +3,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What clients use as one thing: a resource, a group, a clone, or all replicas of a bundle.</summary>
+/// <summary>
+/// A service as its clients see it, and the unit for measuring availability: a resource, a group, a clone, or all
+/// replicas of a bundle.
+/// </summary>
 /// <param name="addresses">The addresses that are placed with it, by which its clients reach it.</param>
 internal sealed class ClientService(
     string id, IReadOnlyList<ServiceReplica> replicas, IReadOnlyList<RunningPart> addresses)

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// <summary>Formats node names for sentences about a run.</summary>
 public static class ClusterWords
 {
-    /// <summary>Such as "alice", "alice and bob", "alice, bob and carol".</summary>
+    /// <summary>Lists the nodes by name, as in "alice", "alice and bob" or "alice, bob and carol".</summary>
     public static string NamesOf(this ClusterConfiguration cluster, NodeSet nodes)
     {
         var names = "";

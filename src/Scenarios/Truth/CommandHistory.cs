@@ -6,8 +6,12 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Tracks the operator commands and configuration edits that justify stopping a group or moving it back. A lasting
 /// command, such as a standby, counts while it is in force. After that it counts like any other command, until the
-/// cluster has settled. In each <c>RecentNodes</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c> also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
+/// cluster has settled.
 /// </summary>
+/// <remarks>
+/// In each <c>RecentNodes</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c> also those
+/// to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
+/// </remarks>
 internal sealed class CommandHistory(Settling settling)
 {
     /// <summary>
@@ -78,6 +82,7 @@ internal sealed class CommandHistory(Settling settling)
     public bool WasLeftAlone(int group, NodeId node) =>
         _maintained.Nodes.Contains(node) || _unmanaged.Contains(group) || settling.IsRecent(Of(group).ManagedAt);
 
+    /// <summary>Ends the leaves that have completed, and the moves and bans that have expired.</summary>
     public void Check(ITruth truth)
     {
         if (_leaves.Count > 0 && truth is IExactTruth exact) EndLeaves(exact);

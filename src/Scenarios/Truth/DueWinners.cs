@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// last man standing, tie-breakers and witnesses. It uses only the observed views and the injected faults. A view is
 /// <em>settled</em> once it has had quorum without a fault for long enough that its members have caught up and adapted
 /// the electorate. Each later view or cluster file may or may not have changed the electorate again. A set of nodes is
-/// therefore a due winner only if it wins under all of these possible electorates.
+/// therefore an expected winner only if it wins under all of these possible electorates.
 /// </summary>
 internal sealed class DueWinners(ITruth truth)
 {
@@ -67,6 +67,7 @@ internal sealed class DueWinners(ITruth truth)
 
     private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
 
+    /// <summary>Updates the history of views and cluster files from the current state of the run.</summary>
     public void Check()
     {
         if (_calm is { } calm && truth.Now - calm.Since >= SettlingTime(_files[^1]).Ticks) Settle(calm);
@@ -77,9 +78,7 @@ internal sealed class DueWinners(ITruth truth)
                 _views.Add(view);
         HasLostWriteQuorum |= _previousGrants is not null || _views.Exists(IsLost);
 
-        var next = _views.FindLast(view =>
-            view.Nodes.Where(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes
-            && IsHealthy(view.Nodes));
+        var next = _views.FindLast(view => IsQuorateOnAllMembers(view) && IsHealthy(view.Nodes));
         if (next is null) _calm = null;
         else if (!ReferenceEquals(next, _calm?.View) || IsChanged()) _calm = (next, truth.Now);
         var up = Members.Where(truth.IsUp);
@@ -103,6 +102,9 @@ internal sealed class DueWinners(ITruth truth)
     private static TimeSpan SettlingTime(ClusterConfiguration file) =>
         LinkRecovery * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
         + (file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
+
+    private bool IsQuorateOnAllMembers(View view) =>
+        view.Nodes.Where(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes;
 
     /// <summary>Returns whether the view is not recorded yet, and is no older than the settled view.</summary>
     private bool IsNewView(View view) => !(view.Id.Packed < _settled?.View.Id.Packed)
@@ -175,11 +177,19 @@ internal sealed class DueWinners(ITruth truth)
     private NodeSet ReplacedSince(View view) =>
         view.Nodes.Where(node => DiskOf(node) != truth.DiskOf(node, view.IncarnationOf(node)));
 
-    /// <summary>Returns whether the members whose disks were replaced since the view could have committed by themselves.</summary>
-    private bool IsLost(View view) => ReplacedSince(view) is { IsEmpty: false } replaced
-        && (replaced == view.Nodes || _files.Exists(file => MostVotes.Have(replaced, file)
-            || (file.Quorum.LastManStanding is not null && MostVotes.Lead(replaced, view.Nodes, file) > 0)));
+    /// <summary>
+    /// Returns whether the members whose disks were replaced since the view could have committed by themselves.
+    /// </summary>
+    private bool IsLost(View view)
+    {
+        var replaced = ReplacedSince(view);
+        if (replaced.IsEmpty) return false;
+        if (replaced == view.Nodes) return true;
+        return _files.Exists(file => MostVotes.Have(replaced, file)
+            || (file.Quorum.LastManStanding is not null && MostVotes.Lead(replaced, view.Nodes, file) > 0));
+    }
 
+    /// <summary>Returns whether the nodes must get quorum under the rules of one cluster file.</summary>
     private bool Win(NodeSet nodes, ClusterConfiguration file)
     {
         var rules = file.Quorum;
@@ -208,8 +218,9 @@ internal sealed class DueWinners(ITruth truth)
         // Without a tie-breaker, two members keep an absent third voter.
         if (_settled is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null && !nodes.Contains(all)
             && MostVotes.Lead(settled, settled, file) <= 2) all |= file.MemberNodes;
-        var lead = _views.Select(view => view.Nodes).Append(all).Select(voters => voters | (all - nodes))
-            .Min(voters => MostVotes.Lead(nodes, voters, file) + PlugInLead(nodes, voters, file));
+        // Assume the worst case, in which every possible voter outside these nodes counts against them.
+        var electorates = _views.Select(view => view.Nodes).Append(all).Select(voters => voters | (all - nodes));
+        var lead = electorates.Min(voters => MostVotes.Lead(nodes, voters, file) + PlugInLead(nodes, voters, file));
         return lead > 0 || (lead == 0 && BreakTie(nodes, file));
     }
 
@@ -224,6 +235,7 @@ internal sealed class DueWinners(ITruth truth)
         && Handovers.Allow(nodes, file)
         && _views.TrueForAll(view => (nodes - ReplacedSince(view)).Overlaps(MostVotes.TieBreaker(view.Nodes, file)));
 
+    /// <summary>Returns whether the witness must give its vote to these nodes.</summary>
     private bool GetVote(NodeSet nodes, ClusterConfiguration file)
     {
         if (_settled is not var (settled, since) || Witness is not { } witness) return false;

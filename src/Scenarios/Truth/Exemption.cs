@@ -9,8 +9,8 @@ namespace Ocf.Scenarios;
 public sealed record Exemption(string Name, string Reason)
 {
     /// <summary>
-    /// Whether the cluster is only waiting for an operator. L1 does not grant such an exemption if an operator is
-    /// simulated.
+    /// Whether the cluster is only waiting for an operator. Invariant L1 (<c>converges</c>) does not get such an
+    /// exemption if an operator is simulated.
     /// </summary>
     internal bool AwaitsOperator { get; init; }
 }

@@ -97,6 +97,7 @@ public sealed class ExemptionLog
     internal IEnumerable<string> UnjudgedOf(string invariant) =>
         _unjudged.Where(each => each.Invariant == invariant).Select(each => each.Part);
 
+    /// <summary>Returns the names of the exemptions granted to the invariant, or to all that declare them.</summary>
     internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>
         from each in _granted
         where each.Invariant == invariant || (each.Invariant is null && declared.Contains(each.Exemption))

@@ -5,8 +5,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class FaultAges
 {
+    /// <summary>Returns whether the condition that began at that time has lasted long enough; false for null.</summary>
     public static bool HasLasted(this ITruth truth, long? since) => truth.HadLasted(since, truth.Now);
 
+    /// <summary>Like <see cref="HasLasted"/>, but evaluated at the given time.</summary>
     public static bool HadLasted(this ITruth truth, long? since, long at)
     {
         var timing = truth.Cluster.Timing;

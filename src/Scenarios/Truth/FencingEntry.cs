@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Something that happened between a node and a power switch.</summary>
+/// <summary>An entry of the <see cref="FencingHistory"/>: a fencing request, or what a device did about it.</summary>
 /// <param name="Time">In ticks since the run began.</param>
 public sealed record FencingEntry(long Time, FencingKind Kind, NodeId By, NodeId Target, PowerOutcome Outcome)
 {
@@ -14,6 +14,7 @@ public sealed record FencingEntry(long Time, FencingKind Kind, NodeId By, NodeId
     public int ByLife { get; init; }
 }
 
+/// <summary>The kind of a <see cref="FencingEntry"/>.</summary>
 public enum FencingKind
 {
     /// <summary>A node requested that another node be powered off.</summary>

@@ -34,9 +34,9 @@ internal sealed class Handovers
     /// </summary>
     public void OnSettled(View view, ClusterConfiguration file)
     {
-        if (file.Quorum.Witness is not null || MostVotes.Have(view.Nodes, file)
-            || view.Nodes.Overlaps(MostVotes.TieBreaker(view.Nodes, file)))
-            _open.RemoveAll(each => each.View.Packed < view.Id.Packed);
+        var cancelsHandovers = file.Quorum.Witness is not null || MostVotes.Have(view.Nodes, file)
+            || view.Nodes.Overlaps(MostVotes.TieBreaker(view.Nodes, file));
+        if (cancelsHandovers) _open.RemoveAll(each => each.View.Packed < view.Id.Packed);
     }
 
     /// <summary>
@@ -56,6 +56,10 @@ internal sealed class Handovers
     private static NodeSet VotersAmong(NodeSet nodes, ClusterConfiguration file) =>
         (nodes & file.MemberNodes).Where(node => file.Nodes[node.Index].Votes > 0);
 
+    /// <summary>
+    /// Returns whether the nodes hold the vote that was handed to the heirs. Under the lms (last man standing)
+    /// algorithm that takes all voting heirs. Otherwise it takes the heir that breaks ties, or else the lowest voter.
+    /// </summary>
     private static bool Has(NodeSet nodes, NodeSet heirs, ClusterConfiguration file)
     {
         var voters = VotersAmong(heirs, file);

@@ -151,6 +151,8 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Returns whether an action of a resource agent has failed on the node.</summary>
     bool HasFailedAction(NodeId node);
 
+    // A node must answer if it is sound and well connected, or in a quorate view that no fault affects. The latter does
+    // not count while two-node may be in force.
     bool IProgramTruth.OwesAnswers(NodeId node) =>
         WellSince(node) is not null
         || (Exemptions.Quorums.Winners is { MayBePair: false } due && due.Calm.Contains(node));

@@ -19,7 +19,10 @@ public interface IProgramTruth : ITruth
     /// <summary>Returns whether the node must answer its clients, because nothing exempts it.</summary>
     bool OwesAnswers(NodeId node);
 
-    /// <summary>See <see cref="HolderExemptions.IsFrozenNode"/>.</summary>
+    /// <summary>
+    /// Returns whether the node is frozen, so that it may tell its clients too late that they have lost what they hold.
+    /// See <see cref="HolderExemptions.IsFrozenNode"/>.
+    /// </summary>
     bool MayRevokeLate(NodeId node) => false;
 }
 

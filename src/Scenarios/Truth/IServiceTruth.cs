@@ -6,7 +6,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the simulator knows about the data of resources, and about the circumstances of each action.</summary>
+/// <summary>
+/// The ground truth that only the simulator gives to checkers: the data of resources, the injected faults, and the
+/// circumstances of each action. Times are in ticks since the run began.
+/// </summary>
 internal interface IServiceTruth : IExactTruth
 {
     /// <summary>

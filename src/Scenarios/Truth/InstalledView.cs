@@ -3,5 +3,5 @@ using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A view that a node has installed in one of its incarnations.</summary>
+/// <summary>A view that a node has installed. <c>Life</c> is the node's incarnation at that time.</summary>
 public readonly record struct InstalledView(NodeId Node, int Life, View View);

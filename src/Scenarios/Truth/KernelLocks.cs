@@ -4,8 +4,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// MODEL: the kernel's DLM grants nothing without quorum, or between the loss of one of its nodes and the confirmed
-/// fencing. A node that does not run the DLM holds no locks, so its loss blocks nothing.
+/// MODEL: the Linux kernel's distributed lock manager (DLM), for judging the availability of services that use it. It
+/// grants nothing without quorum, or between the loss of one of its nodes and the confirmed fencing. A node that does
+/// not run the DLM holds no locks, so its loss blocks nothing.
 /// </summary>
 internal sealed class KernelLocks(ITruth truth)
 {

@@ -104,9 +104,9 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         var known = NameOf(name);
         if (known.Holders.Find(each => each.Client == program) is not { } holder) return;
         known.Holders.Remove(holder);
+        var wasUncleanWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
         // Another client may have read the value before its writer received the confirmation.
-        known.IsSpoilt |= !isClean && holder.Range is null && !MayRevokeLate(holder.Node)
-            && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
+        known.IsSpoilt |= wasUncleanWholeLock && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
         known.MayBeGone |= known.Holders.TrueForAll(each => MayRevokeLate(each.Node));
     }
 
@@ -174,6 +174,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     private sealed record LockHolder(
         object Client, NodeId Node, LockRights Rights, LockRange? Range, long? Leaves = null);
 
+    /// <summary>The holders, last token and value of the lock with one name.</summary>
     private sealed class LockedName
     {
         public List<LockHolder> Holders { get; } = [];
