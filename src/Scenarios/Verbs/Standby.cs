@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator moves everything off these nodes.</summary>
+/// <summary>A verb with which an operator puts nodes in standby, so that their resources move away.</summary>
 public sealed record Standby(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

@@ -2,7 +2,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator has another instance of a clone promoted, once. The cluster may refuse that.</summary>
+/// <summary>
+/// A verb with which an operator asks to promote another instance of a clone. The cluster may refuse, and the request
+/// is not repeated.
+/// </summary>
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 /// <param name="To">The target is the first of these nodes. If there is none, nothing happens.</param>
 internal sealed record Switchover(OperatorAction Command, int Group, NodeSelector To) : DirectVerb

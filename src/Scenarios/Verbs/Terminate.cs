@@ -40,6 +40,7 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
             var incarnation = stage.Acts.IncarnationOf(node);
             var isRefused = false;
             stage.Report("command", node, "is to be fenced, as an agent there has asked");
+            // The first request only returns the node's incarnation. The second names it, and so asks for the fencing.
             stage.Acts.Ask(node, new TerminateNode("an agent"), answer =>
             {
                 if (answer is NodeFenced { Life: { } own })

@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator takes back a <see cref="LockNode"/>.</summary>
+/// <summary>A verb with which an operator unlocks nodes, which undoes a <see cref="LockNode"/>.</summary>
 internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(

@@ -2,7 +2,9 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>An operator takes back a <see cref="Move"/>: the group goes where its scores say.</summary>
+/// <summary>
+/// A verb with which an operator undoes a <see cref="Move"/>, so that the scores alone place the group again.
+/// </summary>
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 public sealed record Unmove(int Group) : DirectVerb
 {

@@ -64,6 +64,8 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
 
         bool Holds() => Until.Holds(stage.Facts, run.LoopNode);
 
+        // An attempt begins when the condition becomes true, and succeeds if it stays true for the time 'For'. If the
+        // condition turns false earlier, incrementing the attempt number invalidates the timer of that attempt.
         void AwaitTrue() => stage.When(() => over || Holds(), () =>
         {
             if (over) return;

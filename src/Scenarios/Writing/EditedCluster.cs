@@ -25,10 +25,12 @@ internal sealed class EditedCluster(
 
     public bool KillClient() => killClient();
 
+    /// <summary>Applies the edits and the change. Returns null on success, or else the reason for refusal.</summary>
     private string? TryApply(List<string> edits, ClusterChange change)
     {
         string? why = null;
-        if ((edits.Count == 0 ? first : Edits.Apply(edits, out why)) is not { } edited) return why;
+        var edited = edits.Count == 0 ? first : Edits.Apply(edits, out why);
+        if (edited is null) return why;
         if ((change.Removed is { } group && !ClusterChange.CanRemove(edited, group))
             || (!change.Absent.IsEmpty && edited.Locations.Count > 0))
             return "a scenario cannot have an added constraint while a resource or node is removed";

@@ -71,6 +71,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         var text = new MappingBuilder().Add("metric", limit.Metric);
         foreach (var bound in limit.Bounds)
         {
+            // A bound's text is its YAML key, a space, and its value.
             var space = bound.Text.IndexOf(' ');
             text.Add(bound.Text[..space], MappingBuilder.Quote(bound.Text[(space + 1)..]));
         }

@@ -40,6 +40,7 @@ public static class ScenarioLayout
             wasEmpty = line == "";
         }
 
+        // Remove empty lines at the end of the file.
         while (formatted.Length > 1 && formatted[^2] == '\n') formatted.Length--;
         return formatted.ToString();
     }

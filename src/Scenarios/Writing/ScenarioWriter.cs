@@ -70,6 +70,7 @@ public static class ScenarioWriter
         ? MappingBuilder.Word($"{seeds.Ranges[0]}")
         : MappingBuilder.Words(seeds.Ranges.Select(range => $"{range}"));
 
+    /// <summary>Writes <c>network</c>: the link properties that differ from the defaults, and the link rules.</summary>
     private static MappingBuilder Network(Scenario scenario)
     {
         var (quality, links) = scenario.Network;

@@ -62,7 +62,10 @@ public static class SimulatedCluster
     internal static ClusterConfiguration AsWired(ClusterConfiguration cluster) =>
         AgentScopes.Apply(cluster, running: null, Describe);
 
-    /// <summary>MODEL: other agents have no meta-data, so names and parameters decide.</summary>
+    /// <summary>
+    /// Returns what a device's agent would declare in its meta-data. MODEL: only <see cref="UnfencingAgent"/> has
+    /// meta-data. The abilities of other agents are inferred from their names and parameters.
+    /// </summary>
     internal static FenceAbilities Describe(FencingDevice device) =>
         device.Agent == UnfencingAgent ? FenceAbilities.Unknown with { Unfences = true } : FenceAbilities.Unknown;
 

@@ -42,7 +42,10 @@ public sealed class ChoiceRecording
 
         public ArrayBufferWriter<byte> Written { get; } = new();
 
-        /// <summary>Appends a choice among <c>count</c> alternatives. Its lowest bit says whether a new count follows.</summary>
+        /// <summary>
+        /// Appends a choice among <c>count</c> alternatives. The lowest bit of its varint says whether a new count
+        /// follows.
+        /// </summary>
         public void Add(long count, long choice)
         {
             var isNew = count != _lastCount;
@@ -51,6 +54,7 @@ public sealed class ChoiceRecording
             _lastCount = count;
         }
 
+        /// <summary>Writes seven bits per byte, lowest first. The top bit of a byte means that more follow.</summary>
         private void Put(ulong value)
         {
             var span = Written.GetSpan(10);

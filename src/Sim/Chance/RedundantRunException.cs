@@ -1,4 +1,4 @@
 namespace Ocf.Sim;
 
-/// <summary>Aborts a run that can show nothing new.</summary>
+/// <summary>Thrown by a search to abort a run that can show nothing new.</summary>
 internal sealed class RedundantRunException : Exception;

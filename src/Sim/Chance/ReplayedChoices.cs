@@ -41,6 +41,7 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
             ? afterwards.Choose(stream, count)
             : _streams[stream].Next(count);
 
+    /// <summary>Decodes the recorded choices of one stream in order.</summary>
     private sealed class Reader(ChoiceRecording.Stream stream)
     {
         private int _at;

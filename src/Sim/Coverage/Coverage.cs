@@ -2,7 +2,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>How often something happened.</summary>
+/// <summary>One row of a coverage report: how often a fault, a protocol state or a message occurred.</summary>
 /// <param name="Group">What kind of thing it is: <c>fault</c>, <c>state</c> or <c>message</c>.</param>
 public sealed record CoverageRow(string Group, string Name, long Count);
 

@@ -207,7 +207,10 @@ internal sealed class CausalWalk(RecordedRun run)
         _facts.Add(new Clue(step.Number, recorded.Time, step.Node, text, weight));
     }
 
-    /// <summary>Adds a clue if the node has lost contact with peers, and queues the causes. Returns true if a liveness timer detected that loss.</summary>
+    /// <summary>
+    /// Adds a clue if the node has lost contact with peers, and queues the causes. Returns true if a liveness timer
+    /// detected that loss.
+    /// </summary>
     private bool NoteSilence(RecordedEvent recorded, RecordedStep step, ConnectivityChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)
@@ -224,6 +227,7 @@ internal sealed class CausalWalk(RecordedRun run)
         return recorded.Content is BeatDue or SilenceDue;
     }
 
+    /// <summary>Adds a clue for the message or timer that triggered the event, unless it is routine traffic.</summary>
     private void NoteInput(RecordedEvent recorded)
     {
         var content = EventWords.Inner(recorded.Content);

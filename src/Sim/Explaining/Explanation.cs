@@ -61,10 +61,13 @@ public sealed record Explanation(
     {
         // Drop minor clues from before the first fault; they only describe how the cluster was set up.
         var firstFault = facts.Where(fact => fact.Weight == Weights.Fault).MinBy(fact => fact.Number)?.Number ?? 0;
-        return facts
+        var newestFirst = facts
             .Where(fact => fact.Number >= firstFault || fact.Weight >= Weights.Action)
             .OrderByDescending(fact => fact.Number)
-            .DistinctBy(fact => (fact.Node, fact.DeduplicationKey))
+            .DistinctBy(fact => (fact.Node, fact.DeduplicationKey));
+
+        // Each later clue lowers a clue's weight by one. Keep the heaviest, and restore their order in time.
+        return newestFirst
             .Index()
             .OrderByDescending(each => each.Item.Weight - each.Index)
             .Take(MaxLines - 1)

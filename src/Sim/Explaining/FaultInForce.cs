@@ -55,9 +55,9 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
 
     private static string Describe(RecordedRun run, RecordedDeed action)
     {
-        var storyLines = run.KeyEventsIn(action.Number).Where(each => each.What is not (PromiseBroken or Healed))
-            .Select(
-            each => each.Node is { } node ? $"{run.NameOf(node)} {each.Text}" : each.Text);
+        var storyLines = run.KeyEventsIn(action.Number)
+            .Where(each => each.What is not (PromiseBroken or Healed))
+            .Select(each => each.Node is { } node ? $"{run.NameOf(node)} {each.Text}" : each.Text);
         var text = string.Join("; ", storyLines.Distinct().Take(3));
         if (text == "") text = action.Verb.Kind.Name;
         return action.Step.Id == "" ? text : $"'{action.Step.Id}': {text}";

@@ -35,11 +35,13 @@ internal static class MomentCamera
     {
         var state = new StateText(world.Configuration.NameOf);
         state.Add("power", node.HasPower);
-        state.Add(
-            "daemon",
-            !node.IsRunning ? "does not run"
-            : node.IsPaused ? "is frozen"
-            : $"runs, incarnation {node.IncarnationCount}");
+        var daemon = node switch
+        {
+            { IsRunning: false } => "does not run",
+            { IsPaused: true } => "is frozen",
+            _ => $"runs, incarnation {node.IncarnationCount}",
+        };
+        state.Add("daemon", daemon);
         var ahead = (node.Now.Ticks - world.Simulation.Now) / (decimal)TimeSpan.TicksPerMillisecond;
         state.Add(ClockLine, string.Create(CultureInfo.InvariantCulture, $"{ahead:0.###} ms"));
         state.Add("cannot reach", CannotReach(world, node.Id));

@@ -30,7 +30,8 @@ internal sealed class Recorder(World world) : IRecorder
     public void Record(in Occurrence occurrence, long cause)
     {
         if (IsFull) return;
-        // The number of an occurrence is the sender for a message, and the receiving component for a timer or a reply. The code -1 marks an event that belongs to no node.
+        // The number of an occurrence is the sender for a message, and the receiving component for a timer or a reply.
+        // The code -1 marks an event that belongs to no node.
         var code = occurrence.Part is SimNode ? occurrence.Code : -1;
         var isAddressed = code is NodeInput.Timer or NodeInput.Reply;
         _events.Add(new RecordedEvent(
@@ -54,7 +55,10 @@ internal sealed class Recorder(World world) : IRecorder
         if (!IsFull) _lost.Add(new LostPacket(_simulation.Events, _simulation.Now, from, to, message, wasCut));
     }
 
-    /// <summary>Records the start of a scenario's action. Returns a callback for its end, which records the time and then calls <c>done</c>.</summary>
+    /// <summary>
+    /// Records the start of a scenario's action. Returns a callback for its end, which records the time and then calls
+    /// <c>done</c>.
+    /// </summary>
     public Action Did(Verb verb, Step step, Action done)
     {
         var index = _actions.Count;

@@ -46,6 +46,7 @@ public sealed class TimeMachine
     /// <summary>The hash of the run so far. It is equal for two instances at the same event of the same run.</summary>
     public ulong TraceHash => _run.World.Trace.Hash;
 
+    /// <summary>Returns a snapshot of the cluster after the current event.</summary>
     public Moment Look() => MomentCamera.Capture(_run.World);
 
     /// <summary>Moves forward or back to just after this event, or to the end if the run is shorter.</summary>

@@ -39,6 +39,7 @@ public sealed class TraceReader
         var seed = Parse(Line(TraceHead.Seed), NumberStyles.None);
         var search = Line(TraceHead.Search);
         var slotText = Line(TraceHead.Slot);
+        // The slot is given in ticks. Force it into the range of positive durations.
         TimeSpan? slot = slotText == TraceHead.None
             ? null
             : new TimeSpan(Math.Max(1, (long)(Parse(slotText, NumberStyles.None) & long.MaxValue)));
@@ -51,6 +52,7 @@ public sealed class TraceReader
             checkpoints);
     }
 
+    /// <summary>Reads the rest of the header, verifies the size and the digest, and decompresses the content.</summary>
     private byte[] Unpack()
     {
         var sizes = Line(TraceHead.Content).Split(' ');

@@ -69,6 +69,7 @@ public static class TraceWriter
         return packed.ToArray();
     }
 
+    /// <summary>Writes the bytes, preceded by their length.</summary>
     private static void Put(Stream content, ReadOnlySpan<byte> bytes)
     {
         Put(content, bytes.Length);

@@ -56,7 +56,9 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         Add(next, world.Edited[(int)earlier], _last);
     }
 
-    /// <summary>Records the stops, starts and restarts that the change implies as orders, so that the checkers accept them.</summary>
+    /// <summary>
+    /// Records the stops, starts and restarts that the change implies as orders, so that the checkers accept them.
+    /// </summary>
     private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
     {
         var orders = world.Truth.Orders;
@@ -64,10 +66,14 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, node: default, back);
         if (change.Alias != _last.Alias)
             foreach (var (kind, group) in new[] { change.Alias, _last.Alias }.OfType<(AliasKind, int)>())
-                if (kind == AliasKind.Replace
+            {
+                var causesRestart = kind == AliasKind.Replace
                     || (kind == AliasKind.Rename
-                        && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0)))
+                        && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0));
+                if (causesRestart)
                     orders.Add(OperatorAction.Restart, node: default, edited.Groups[group].Members[0].Index);
+            }
+
         orders.Prefer(_last.Preferred, change.Preferred);
         orders.Add(world.Edited[^1], edited);
     }

@@ -103,7 +103,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     private void Send(SimFile file, SimNode node, NodeSet removed)
     {
-        // A file that adds nodes is first sent as a dry run. If it is acceptable, the new nodes get it, and it is sent again.
+        // A file that adds nodes is first sent as a dry run. If it is acceptable, the new nodes get it, and it is sent
+        // again.
         var added = file == _distributed ? NodeSet.Empty : file.Cluster.AllNodes - world.Files[^1].AllNodes;
         var request = new ChangeConfiguration(
             file.Content, world.Files[^1].Agreed.Number, Timeout, MayForce(file, node), IsDryRun: !added.IsEmpty);

@@ -4,7 +4,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>Asks each running node for its snapshot, as <c>ocf query</c> does, and passes the answers to the checker of the invariant L10, which compares them with the actual state.</summary>
+/// <summary>
+/// Asks each running node for its snapshot, as <c>ocf query</c> does, and passes the answers to the checker of the
+/// invariant L10, which compares them with the actual state.
+/// </summary>
 internal sealed class ConditionPoll
 {
     /// <summary>How long the poll waits, because a node whose disk stalls may never answer.</summary>

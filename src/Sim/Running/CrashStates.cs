@@ -14,6 +14,7 @@ public static class CrashStates
     /// </summary>
     public static IEnumerable<CrashRun> Of(Scenario scenario, ulong seed, RunOptions options, CrashPoint crash)
     {
+        // The number of disk states is known only after the first run.
         var count = 1;
         for (var state = 0; state < count; state++)
         {

@@ -46,13 +46,15 @@ internal sealed class DatabaseOperator(
         else script.After(Pause, () => Send(order));
     });
 
-    /// <summary>Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when that is due, and orders an undo after a failure. A null task means a cancellation.</summary>
+    /// <summary>
+    /// Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when
+    /// that is due, and orders an undo after a failure. A null task means a cancellation.
+    /// </summary>
     private void Follow(DatabaseTask? task, bool hasMoved)
     {
         if (task is DatabaseTask.Restart or DatabaseTask.Restore) return;
-        Ask(
-            new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0),
-            answer =>
+        var read = new ReadState(DatabaseKeys.Record(_id), IsPrefix: false, IsNewest: true, IsWatch: false, After: 0);
+        Ask(read, answer =>
         {
             if (answer is StateTold response)
             {
@@ -61,6 +63,7 @@ internal sealed class DatabaseOperator(
                 if (task is null && last is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
                     editor.Add($"resource update {_id} {upgraded.Parameters[0]}");
                 if (last?.Procedure is not { } open || open.Goal.Task != task) return;
+                // The editor returns null if it accepts the edit.
                 if (!hasMoved && open.Goal.DueIn(open.Stage) is { } place)
                     hasMoved = editor.Add($"resource update {_id} {place.Parameters[0]}") is null;
                 if (open.Stage >= DatabaseStage.Following) return;

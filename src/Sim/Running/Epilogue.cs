@@ -3,7 +3,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The phase of a run after the scenario's last step. First every node is queried for all conditions, which the invariant L10 checks. Then, if the liveness invariant L1 granted an exemption because the cluster waits for an operator, a simulated operator applies the remedies that the status advises. Claims and meters end before this phase, so they see the cluster as the scenario left it.
+/// The phase of a run after the scenario's last step. First every node is queried for all conditions, which the
+/// invariant L10 checks. Then, if the liveness invariant L1 granted an exemption because the cluster waits for an
+/// operator, a simulated operator applies the remedies that the status advises. Claims and meters end before this
+/// phase, so they see the cluster as the scenario left it.
 /// </summary>
 /// <param name="isAtRest">
 /// False if a busy run has reached its time limit, when reports lag behind the actual state.
@@ -30,6 +33,7 @@ internal sealed class Epilogue(
 
     public bool IsPolling => _poll is { IsOver: false };
 
+    /// <summary>Advances the epilogue, which may apply remedies, and returns whether it has ended.</summary>
     /// <param name="isCalm">Nothing has changed for some seconds.</param>
     public bool IsOver(TimeSpan now, bool isCalm)
     {

@@ -76,6 +76,7 @@ internal sealed class ProcedureClients(World world, Script script)
         if (!_clients.Contains(client)) return;
         var isRotation = client.Kind == ProcedureKind.RotateKey;
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
+        // Additions and removals of the same node are sent one at a time, in order.
         var isNext = isRotation
             || _clients.Find(each => each.Node == client.Node && each.Kind != ProcedureKind.RotateKey) == client;
         if (ready.Length == 0 || !isNext)
@@ -128,9 +129,9 @@ internal sealed class ProcedureClients(World world, Script script)
         }
 
         var isDone = outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
-        world.Report(node: null, isDone ? new Told("command", $"'{command}' is done")
-            : outcome == ChangeOutcome.Unknown ? CommandStory.InDoubt(command, why)
-            : CommandStory.NoEffect(command, why));
+        if (isDone) world.Report(node: null, new Told("command", $"'{command}' is done"));
+        else if (outcome == ChangeOutcome.Unknown) world.Report(node: null, CommandStory.InDoubt(command, why));
+        else world.Report(node: null, CommandStory.NoEffect(command, why));
         if (decided is { Outcome: ChangeOutcome.Committed }) JudgeDone(client.Node, request.Goal, decided);
         var isDecided = isDone || outcome == ChangeOutcome.Refused;
         if (!isDecided) client.Attempts++;
@@ -151,6 +152,7 @@ internal sealed class ProcedureClients(World world, Script script)
         Send(client);
     }
 
+    /// <summary>Reports a wrong answer if the cluster confirmed a procedure that has not had its effect.</summary>
     private void JudgeDone(NodeId node, ProcedureGoal goal, ChangeDecided decided)
     {
         var file = world.Files[(int)decided.Revision];

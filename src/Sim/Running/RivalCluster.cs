@@ -137,7 +137,10 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         _home.Report(node: null, new Told("other-site", $"at {Name} {subject}{change.Text}"));
     }
 
-    /// <summary>Cuts this site off from the arbiters, crashes it, or has it take the ticket by force. Returns the action that undoes that.</summary>
+    /// <summary>
+    /// Cuts this site off from the arbiters, crashes it, or has it take the ticket by force. Returns the action that
+    /// undoes that.
+    /// </summary>
     private Action Do(RivalAct act, string ticket)
     {
         var nodes = World.Configuration.AllNodes;

@@ -50,7 +50,8 @@ internal sealed class ScenarioRun
     private Ending? _ending;
     private TimeSpan _limit;
 
-    // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run with applications still had work to do.
+    // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run
+    // with applications still had work to do.
     private long _lastChange;
     private long _calmSince;
     private long _lastIncomplete;
@@ -253,6 +254,9 @@ internal sealed class ScenarioRun
         _script.After(wait, () => _world.Truth.Changed |= Aspect.Scenario);
     }
 
+    /// <summary>
+    /// Decides whether the run ends now. It also records standstills, and begins the epilogue when that is due.
+    /// </summary>
     private bool IsOver()
     {
         var now = _world.Simulation.Now;

@@ -162,8 +162,9 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
             NoteFencing(target, isConfirmation: fence.IsOff);
         world.Truth.DryRuns.OnDisturbed();
         if (request is TerminateNode { Life: not null }) NoteFencing(node, isConfirmation: false);
-        foreach (var each in request is StopCluster ? world.Configuration.AllNodes : NodeSet.Empty)
-            world.Truth.Orders.Add(OperatorAction.Leave, each, subject: 0);
+        if (request is StopCluster)
+            foreach (var each in world.Configuration.AllNodes)
+                world.Truth.Orders.Add(OperatorAction.Leave, each, subject: 0);
         // Defer the callback: the answer arrives during a step of the node, which a verb must not disturb.
         world.Truth.Prohibitions.Attributes.Ask(
             Machine(node), request, answer => script.After(delay: 0, () => then(answer)));

@@ -55,7 +55,10 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         _ => true,
     };
 
-    /// <summary>Waits for a node that can receive the command, sends it, and then waits for the outcome. It repeats the command if that failed, or once older attempts at other nodes have ended.</summary>
+    /// <summary>
+    /// Waits for a node that can receive the command, sends it, and then waits for the outcome. It repeats the command
+    /// if that failed, or once older attempts at other nodes have ended.
+    /// </summary>
     private void Give(Order order) => script.When(
         () => !order.IsWanted || FindListener(order) is not null,
         () =>
@@ -122,6 +125,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         return own;
     }
 
+    /// <summary>A command that is repeated until it is done or superseded.</summary>
     private sealed class Order(OperatorCommand command, SubjectCommands matter)
     {
         public OperatorCommand Command => command;

@@ -17,7 +17,10 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
 
     public bool HasBackup => _backup is not null;
 
-    /// <summary>Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second carries it out.</summary>
+    /// <summary>
+    /// Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second
+    /// carries it out.
+    /// </summary>
     public void Recover(NodeId node, NodeSet lost, Action<string?> then) =>
         Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {

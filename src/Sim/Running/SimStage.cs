@@ -45,9 +45,13 @@ internal sealed class SimStage(
     {
         if (!decision.HitsNobody) world.Watcher.Coverage.CountFault(decision.Verb);
         foreach (var action in decision.Actions) actions.Add(new Deed(Now, action, decision.For, decision.Step));
-        if (!decision.HitsNobody) world.Truth.FaultChanged();
-        foreach (var action in decision.HitsNobody ? [] : decision.Actions)
-            world.InjectedFaults.Add(new InjectedFault(Now.Ticks, action.Domain));
+        if (!decision.HitsNobody)
+        {
+            world.Truth.FaultChanged();
+            foreach (var action in decision.Actions)
+                world.InjectedFaults.Add(new InjectedFault(Now.Ticks, action.Domain));
+        }
+
         if (decision is { HitsNobody: false, Verb.Kind.Role: VerbRole.Fault })
             world.Options.Reordering?.Window?.OnFault(Now.Ticks);
         excuse(decision.Verb);

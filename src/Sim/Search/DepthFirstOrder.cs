@@ -11,7 +11,9 @@ namespace Ocf.Sim;
 /// <param name="reduce">False tries every order, to measure what the reduction saves.</param>
 internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 {
-    /// <summary>The depth once the window is over. It lies beyond the path, so later inputs are recorded at no choice point.</summary>
+    /// <summary>
+    /// The depth once the window is over. It lies beyond the path, so later inputs are recorded at no choice point.
+    /// </summary>
     private const int PastWindow = int.MaxValue;
 
     // The choice points of the current order, and how many of them the current run has passed.
@@ -23,7 +25,8 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
-        // The argument 'shared' says whether the previous input touched shared state, so it belongs to the previous choice.
+        // The argument 'shared' says whether the previous input touched shared state, so it belongs to the previous
+        // choice.
         if (_depth > 0 && _depth <= _path.Count) _path[_depth - 1].RecordShared(shared);
         if (!Window.HasBegun(now)) return 0;
         if (Window.IsOver(now))
@@ -89,7 +92,9 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
             return !IsExhausted;
         }
 
-        /// <summary>The sleep set of the next choice point: the sleeping inputs that are independent of the chosen one.</summary>
+        /// <summary>
+        /// The sleep set of the next choice point: the sleeping inputs that are independent of the chosen one.
+        /// </summary>
         public List<DueInput> StillAsleep() =>
             _shared ? [] : [.. _asleep.Where(sleeper => sleeper.Node != Due[Chosen].Node)];
     }

@@ -59,6 +59,7 @@ internal static class MomentPass
         return moments;
     }
 
+    /// <summary>Replaces each <c>at</c> of a step with a function of its index and its present value.</summary>
     private static YamlMapping Move(YamlMapping file, Func<int, TimeSpan, TimeSpan> to)
     {
         var index = 0;

@@ -22,7 +22,10 @@ internal sealed class NameRemover(string name)
         return file with { Entries = entries };
     }
 
-    /// <summary>Returns the YAML node without references to the name, or null if it must be removed as a whole. A top-level section is only emptied.</summary>
+    /// <summary>
+    /// Returns the YAML node without references to the name, or null if it must be removed as a whole. A top-level
+    /// section is only emptied.
+    /// </summary>
     private YamlNode? Without(YamlNode node, bool isTop = false) => node switch
     {
         YamlScalar scalar => IsNamedIn(scalar.Value) ? null : scalar,

@@ -110,7 +110,10 @@ internal static class ScenarioExpander
 
     private static Trigger At(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, When: null);
 
-    /// <summary>Translates the step indexes in a claim to those of the new steps. Returns null if one of its steps is missing. A negative index means no step.</summary>
+    /// <summary>
+    /// Translates the step indexes in a claim to those of the new steps. Returns null if one of its steps is missing. A
+    /// negative index means no step.
+    /// </summary>
     private static Claim? Rebind(Claim claim, Scenario scenario, SortedDictionary<string, int> places)
     {
         var isComplete = true;

@@ -82,11 +82,16 @@ public static class Shrinker
         return null;
     }
 
-    /// <summary>Finds the first scenario to shrink. It prefers the run written out as explicit steps, and falls back on the original steps.</summary>
+    /// <summary>
+    /// Finds the first scenario to shrink. It prefers the run written out as explicit steps, and falls back on the
+    /// original steps.
+    /// </summary>
     private static void Begin(Trials trials, Scenario scenario, ulong seed, RunResult first)
     {
         var focused = ScenarioExpander.Focus(scenario, seed, trials.Failure);
-        // Try the exact times first. Then delay each step by one tick more than the previous one, so that a step which a condition had triggered still runs after the event that made the condition true. Only that last try uses other seeds.
+        // Try the exact times first. Then delay each step by one tick more than the previous one, so that a step which
+        // a condition had triggered still runs after the event that made the condition true. Only that last try uses
+        // other seeds.
         foreach (var later in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
         {
             var expanded = ScenarioExpander.Expand(focused, first, trials.Failure, later);

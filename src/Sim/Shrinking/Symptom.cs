@@ -30,9 +30,11 @@ internal static partial class Symptom
         return ListOfBlanks().Replace(blanked, Blank);
     }
 
+    /// <summary>Matches quoted text, or a word whose parts may be joined by '-', '.', ':' or '/'.</summary>
     [GeneratedRegex(@"(?<!\w)'[^']*'|\w+(?:[-.:/]\w+)*")]
     private static partial Regex Word();
 
+    /// <summary>Matches a list of blanks, such as "_, _ and _", so that the length of a list does not matter.</summary>
     [GeneratedRegex("_(?:(?:, | and | )_)+")]
     private static partial Regex ListOfBlanks();
 }

@@ -31,6 +31,9 @@ internal static class TimePass
         }
     }
 
+    /// <summary>
+    /// Yields candidates in order of preference: shorter round durations, the duration rounded, and the duration fixed.
+    /// </summary>
     private static IEnumerable<TimeSpan> Simpler(SpanDistribution span)
     {
         foreach (var step in Ladder)

@@ -50,6 +50,7 @@ internal sealed class Trials(
     /// <summary>Returns true if the file reproduces the failure, and then makes it the starting point.</summary>
     public bool Begin(YamlMapping file, ulong seed, ulong otherSeeds = 0) => Fails(file, seed, otherSeeds, options);
 
+    /// <summary>Returns true if the file reproduces the failure, and then keeps it as the smallest so far.</summary>
     public bool Try(YamlMapping file, bool otherSeedsToo = false)
     {
         if (IsOver || IsHarmful(file) || !_tried.Add(YamlWriter.Write(file))) return false;

@@ -26,7 +26,11 @@ internal readonly struct EventKey : IComparable<EventKey>
     // Branch-free, because the processor would mispredict half of these comparisons.
     public bool IsBefore(EventKey other) => Time < other.Time | (Time == other.Time & _order < other._order);
 
-    public int CompareTo(EventKey other) => IsBefore(other) ? -1 : other.IsBefore(this) ? 1 : 0;
+    public int CompareTo(EventKey other)
+    {
+        if (IsBefore(other)) return -1;
+        return other.IsBefore(this) ? 1 : 0;
+    }
 }
 
 /// <summary>A 4-ary min-heap of event keys. The four children of a key are adjacent, in one cache line.</summary>

@@ -9,16 +9,16 @@ namespace Ocf.Sim;
 /// </summary>
 /// <remarks>
 /// Most events are packets, and most packets arrive before the next timer fires. So the few earliest events are kept in
-/// a short sorted array (the row) in front of the heap, where a packet is inserted after one or two comparisons.
+/// a short sorted array (the front) ahead of the heap, where a packet is inserted after one or two comparisons.
 /// </remarks>
 internal sealed class EventQueue
 {
     private const int MaxRow = 16;
 
-    /// <summary>How many keys move from the heap into an empty row. The rest of the row is left for packets.</summary>
+    /// <summary>How many keys move from the heap into an empty front. The rest of it is left for packets.</summary>
     private const int Refill = 8;
 
-    // The row is sorted latest first, so the next event is its last element.
+    // The front is sorted latest first, so the next event is its last element.
     private readonly EventKey[] _row = new EventKey[MaxRow];
     private readonly EventHeap _heap = new();
 

@@ -4,8 +4,9 @@ namespace Ocf.Sim;
 /// One node's clocks, as functions of virtual time. The monotonic clock has an offset, because nodes do not boot
 /// together, and a drift in parts per million. It is the only clock that a protocol sees. The wall clock can be set,
 /// which moves no timer: the real stack uses it only for log timestamps, the date that rules see, and the guess at the
-/// next incarnation. <para><b>Freeze.</b> A frozen clock (a broken clock source, or CLOCK_MONOTONIC while the machine
-/// is suspended) keeps its reading and later resumes from it. None of its timers fire meanwhile.</para>
+/// next incarnation.
+/// <para><b>Freeze.</b> A frozen clock (a broken clock source, or CLOCK_MONOTONIC while the machine is suspended) keeps
+/// its reading and later resumes from it. None of its timers fire meanwhile.</para>
 /// </summary>
 internal sealed class NodeClock
 {
@@ -38,6 +39,7 @@ internal sealed class NodeClock
     /// <summary>Milliseconds since 1970 by the wall clock.</summary>
     public long ExactDate(long now) => FirstDay * 1000 + (now + JumpedTicks) / TimeSpan.TicksPerMillisecond;
 
+    /// <summary>Returns the reading of the monotonic clock at that virtual time, in ticks.</summary>
     public long Read(long now)
     {
         if (IsFrozen) return _localBase;
@@ -52,6 +54,7 @@ internal sealed class NodeClock
         if (DriftPpm == 0) return _virtualBase + wanted;
         var rate = Million + DriftPpm;
         var guess = _virtualBase + wanted / rate * Million + wanted % rate * Million / rate;
+        // Correct the rounding error of the integer division.
         while (Read(guess) < local) guess++;
         while (Read(guess - 1) >= local) guess--;
         return guess;

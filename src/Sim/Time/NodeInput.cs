@@ -7,6 +7,7 @@ internal static class NodeInput
 
     public const int Timer = 1;
 
+    /// <summary>A write to the node's store has become durable.</summary>
     public const int Durable = 2;
 
     public const int Reply = 3;

@@ -18,7 +18,14 @@ internal sealed class Simulation(SlotOrder? order = null)
     public long Events { get; private set; }
 
     /// <summary>When the next event is due; null if nothing is.</summary>
-    public long? NextTime => order is { Count: > 0 } ? Now : _queue.Count > 0 ? _queue.NextTime : null;
+    public long? NextTime
+    {
+        get
+        {
+            if (order is { Count: > 0 }) return Now;
+            return _queue.Count > 0 ? _queue.NextTime : null;
+        }
+    }
 
     /// <summary>Records every event and its cause; null unless the run will be inspected.</summary>
     public IRecorder? Recorder { get; set; }

@@ -18,6 +18,7 @@ public sealed class Trace
 
     internal Trace(ITraceWindow? window) => _window = window;
 
+    /// <summary>The hash of all entries so far. Its initial value is "Ocf-Trac" in ASCII.</summary>
     public ulong Hash { get; private set; } = 0x4f63662d54726163;
 
     public long Entries { get; private set; }

@@ -44,6 +44,7 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
     {
         var isOver = !base.HasMore;
         if (isOver && _ends > 0) Judge();
+        // One client in four does recovery instead of a transaction. Once no more transactions begin, all do.
         if (isOver || random.Below(4) == 0)
         {
             new BranchKeeper(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random).Begin();

@@ -142,7 +142,10 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         else End(request, EntryType.Ok);
     }
 
-    /// <summary>Returns true if the request's copy has ended or is frozen. It then schedules the client's timeout, and keeps a frozen request for later.</summary>
+    /// <summary>
+    /// Returns true if the request's copy has ended or is frozen. It then schedules the client's timeout, and keeps a
+    /// frozen request for later.
+    /// </summary>
     private bool IsCutShort(KvRequest request)
     {
         var isGone = _service.CopyOn(request.Node) != request.Copy;
@@ -163,7 +166,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         client.Open = null;
         if (type == EntryType.Ok) client.Learn(request);
         Seen.Ended(request, type, error);
-        // An Info entry means an unknown outcome. That operation stays open in the history, so the client goes on under a new process number.
+        // An Info entry means an unknown outcome. That operation stays open in the history, so the client goes on under
+        // a new process number.
         if (type == EntryType.Info) client.Process += _workload.Clients;
         Rest(client, atLeast: 0);
     }

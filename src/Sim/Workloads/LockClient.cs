@@ -37,6 +37,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     private LockLedger Ledger => workload.World.Locks;
 
+    /// <summary>Whether the current call is for the lockspace or the parent lock, and not the lock itself.</summary>
     private bool IsAbove => (int)_call.Number <= plan.Depth;
 
     public void Begin()
@@ -143,7 +144,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         _conversion = null;
         _mode = response.Mode;
         _isOrphan = false;
-        workload.Work(this, random, times: random.Below(10) == 0 || plan.IsCalm && _mode == LockMode.Null ? 10 : 1);
+        var holdsLong = random.Below(10) == 0 || (plan.IsCalm && _mode == LockMode.Null);
+        workload.Work(this, random, times: holdsLong ? 10 : 1);
     }
 
     private void Convert(LockMode mode)

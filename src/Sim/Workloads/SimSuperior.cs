@@ -25,7 +25,10 @@ internal sealed class SimSuperior(World world, string name)
         return isCommit;
     }
 
-    /// <summary>Asks the node for this coordinator's prepared branches, and sends the decision for each. An undecided branch is rolled back.</summary>
+    /// <summary>
+    /// Asks the node for this coordinator's prepared branches, and sends the decision for each. An undecided branch is
+    /// rolled back.
+    /// </summary>
     public void Recover(SimNode node, Action then) => new SimCall(node, answer =>
     {
         foreach (var branch in (answer as SubordinatesListed)?.Branches ?? [])

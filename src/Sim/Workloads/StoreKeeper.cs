@@ -17,6 +17,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Ra
     private ClientCall _call;
     private bool _isOver;
 
+    /// <summary>Whether the workload starts another client when this one ends.</summary>
     public bool HasSuccessor { get; init; } = true;
 
     public void Begin()

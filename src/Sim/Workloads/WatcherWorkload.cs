@@ -111,7 +111,9 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             }
         }
 
-        /// <summary>Applies a complete answer to the client's copy of the state, and compares it with the other clients' copies.</summary>
+        /// <summary>
+        /// Applies a complete answer to the client's copy of the state, and compares it with the other clients' copies.
+        /// </summary>
         private void Learn()
         {
             if (_parts[0].IsWhole) _entries.Clear();

@@ -20,7 +20,8 @@ internal static class BusyStorage
         if (call.Action is not (AgentAction.Stop or AgentAction.Demote)) return null;
         var agentType = cluster.Resources[call.Resource].Agent.Split(':')[^1];
         if (!Agents.Contains(agentType)) return null;
-        // In each dependency, First is the storage and Then is its user. Only users of the promoted role block a demotion.
+        // In each dependency, First is the storage and Then is its user. Only users of the promoted role block a
+        // demotion.
         return FileDemands.Of(cluster).UsersOf[call.Resource]
             .Where(need => need.IsLocal && (need.First.IsPromoted || call.Action == AgentAction.Stop)
                 && IsHere(need.First) && IsHere(need.Then))
