@@ -19,7 +19,7 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
 
     /// <summary>
     /// Excuses the fencing of a target that recently could not be told apart from the other end of a link, unless the
-    /// fencing of that end was requested too. Remembers the target for <c>IsSecondEnd</c>.
+    /// fencing of that end was requested too. Remembers the target for <see cref="IsSecondEnd"/>.
     /// </summary>
     public bool Excuses(NodeId target)
     {

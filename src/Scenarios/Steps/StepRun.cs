@@ -52,7 +52,7 @@ internal sealed class StepRun(IStage stage, Step step, RandomSource random, Node
     }
 
     /// <summary>
-    /// Executes the verb. If it has a duration, undoes it afterwards and only then calls <c>done</c>.
+    /// Executes the verb. If it has a duration, undoes it afterwards and only then calls <paramref name="done"/>.
     /// </summary>
     public void DoFor(DirectVerb verb, Action done)
     {

@@ -227,6 +227,7 @@ internal sealed class CausalWalk(RecordedRun run)
         return recorded.Content is BeatDue or SilenceDue;
     }
 
+    /// <summary>Adds a clue for the message or timer that triggered the event, unless it is routine traffic.</summary>
     private void NoteInput(RecordedEvent recorded)
     {
         var content = EventWords.Inner(recorded.Content);

@@ -33,6 +33,7 @@ internal sealed class Epilogue(
 
     public bool IsPolling => _poll is { IsOver: false };
 
+    /// <summary>Advances the epilogue, which may apply remedies, and returns whether it has ended.</summary>
     /// <param name="isCalm">Nothing has changed for some seconds.</param>
     public bool IsOver(TimeSpan now, bool isCalm)
     {

@@ -254,6 +254,9 @@ internal sealed class ScenarioRun
         _script.After(wait, () => _world.Truth.Changed |= Aspect.Scenario);
     }
 
+    /// <summary>
+    /// Decides whether the run ends now. It also records standstills, and begins the epilogue when that is due.
+    /// </summary>
     private bool IsOver()
     {
         var now = _world.Simulation.Now;

@@ -125,6 +125,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         return own;
     }
 
+    /// <summary>A command that is repeated until it is done or superseded.</summary>
     private sealed class Order(OperatorCommand command, SubjectCommands matter)
     {
         public OperatorCommand Command => command;
