@@ -290,8 +290,10 @@ public sealed class Orders : IOrders
         return null;
     }
 
-    /// <summary>Throws the exception that matches the answer, unless the command was carried out.</summary>
-    /// <param name="mayBeDone">Whether even a refusal means an unknown outcome, as after an earlier attempt.</param>
+    /// <summary>
+    /// Throws the exception that matches the answer, unless the command was carried out.
+    /// <paramref name="mayBeDone"/>: whether even a refusal means an unknown outcome, as after an earlier attempt.
+    /// </summary>
     private static void Judge(OrderAnswered answer, bool mayBeDone)
     {
         if (answer.Outcome == OperatorOutcome.Done) return;

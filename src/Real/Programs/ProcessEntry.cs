@@ -9,8 +9,8 @@ namespace Ocf.Real;
 
 /// <summary>
 /// A live process, as <c>/proc</c> shows it. Its id and start time together identify it even if the id is reused.
+/// <paramref name="Start"/>: the start time, in clock ticks since the machine booted.
 /// </summary>
-/// <param name="Start">The start time, in clock ticks since the machine booted.</param>
 internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulong Start)
 {
     /// <summary>The number of SIGKILL.</summary>

@@ -58,8 +58,10 @@ internal static unsafe partial class Spawn
         return Start(launch, actions, flags: 0, ~TerminalSignals);
     }
 
-    /// <summary>Calls <c>posix_spawn</c>, and destroys the file actions afterwards.</summary>
-    /// <param name="defaults">A bit mask of the signals that get their default action in the child.</param>
+    /// <summary>
+    /// Calls <c>posix_spawn</c>, and destroys the file actions afterwards.
+    /// <paramref name="defaults"/>: a bit mask of the signals that get their default action in the child.
+    /// </summary>
     private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
     {
         KeepExitCodes();

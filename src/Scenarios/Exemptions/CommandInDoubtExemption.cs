@@ -13,7 +13,9 @@ internal static class CommandInDoubtExemption
         + "lost, or its lifetime ends by the coordinator's clock. An enable or disable of a resource that another "
         + "operator has removed is not given.");
 
-    /// <summary>Returns the nodes on which the group need not start, because a standby or ban may be in force.</summary>
+    /// <summary>
+    /// Returns the nodes on which the group need not start, because a standby or ban may be in force.
+    /// </summary>
     public static NodeSet NodesInDoubt(ITruth truth, ResourceGroup group, NodeSet nodes) =>
         nodes.Where(node => truth.MayBeStandby(node) || truth.MayBeBanned(group.Members[0].Index, node));
 

@@ -12,7 +12,9 @@ internal static class FailedStopExemption
         + "others cannot fence it, and the ticket that the resource needs.")
     { AwaitsOperator = true };
 
-    /// <summary>Returns whether a stop of one of the tied resources has failed on a node that may stay unfenced.</summary>
+    /// <summary>
+    /// Returns whether a stop of one of the tied resources has failed on a node that may stay unfenced.
+    /// </summary>
     public static bool HoldsUp(RecoveryCase recovery, List<Resource> tied) =>
         recovery.StuckWith(tied).Overlaps(NodesInDoubt(recovery));
 

@@ -12,7 +12,9 @@ internal static class FoundedAnewExemption
         + "with a node that has data; or all nodes have empty disks, and a removed one with data is added again. The "
         + "empty cluster that they have founded keeps the nodes with data out and fences them.");
 
-    /// <summary>This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.</summary>
+    /// <summary>
+    /// This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.
+    /// </summary>
     public static Excuse AfterNewDisks => new(
         Definition.Reason,
         verb => verb is DiskFault { ChangesDisk: true },

@@ -14,7 +14,9 @@ internal static class PillNotRegisteredExemption
         + "no resources, and no pill proves that it is off.")
     { AwaitsOperator = true };
 
-    /// <summary>Returns whether the recovery waits for a fencing that only an unregistered or unread pill could do.</summary>
+    /// <summary>
+    /// Returns whether the recovery waits for a fencing that only an unregistered or unread pill could do.
+    /// </summary>
     public static bool HoldsUp(RecoveryCase recovery) =>
         recovery.Truth is IExactTruth truth && truth.Cluster.Properties.FencingEnabled
         && (NeedsPillForUnstarted(truth, recovery) || LacksRegistration(truth, recovery));

@@ -11,7 +11,9 @@ internal static class ReplicatedStateLostExemption
         + "winners by a rule, or of one node that worked alone. Ends when all nodes have been at rest and nothing is "
         + "lost. For L1 it covers only the parameters on a node whose cluster file is not the one applied last.");
 
-    /// <summary>This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.</summary>
+    /// <summary>
+    /// This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.
+    /// </summary>
     public static Excuse AfterNewDisks =>
         new(Definition.Reason, verb => verb is DiskFault { ChangesDisk: true }, UndetectableFaults.RestsOnState)
         {
